@@ -23,9 +23,7 @@ pub(super) fn write_rule(
 ) {
     let max_severity =
         [rule.severest, rule.severity_if_complete].into_iter().flatten().fold(rule.severity, Severity::max);
-    let opt_out = option_expr(rule.opt_out.as_ref(), |own| {
-        format!("OptOut {{ starts_with: {:?}, gives_up: GivesUp::{:?} }}", own.starts_with, own.gives_up)
-    });
+    let opt_out = option_expr(rule.opt_out.as_ref(), |own| format!("GivesUp::{:?}", own.gives_up));
     let when = rule.when.iter().map(|(key, test)| format!("({}, {})", key_ref_expr(key), test_expr(test)));
 
     let fields = [
@@ -110,17 +108,21 @@ fn recipe_expr(fix: &FixSpec) -> String {
 }
 
 fn texts_expr(rule: &RuleFile) -> String {
+    let opt_out = rule.opt_out.as_ref().map(|opt_out| opt_out.starts_with.as_str());
+    let help_expr =
+        |help: &Sentence| variants_expr(help, |text| pieces_expr(&mark_help(pieces_of(text), opt_out)));
     format!(
-        "RuleTexts {{ message: {}, label: {}, help: {}, help_otherwise: {}, related: {}, fix_title: {}, \
+        "RuleTexts {{ message: {}, message_if_started: {}, label: {}, help: {}, help_otherwise: {}, related: {}, fix_title: {}, \
          other_message: {}, other_help: {} }}",
         sentence_expr(&rule.message),
+        option_expr(rule.message_if_started.as_ref(), sentence_expr),
         option_expr(rule.label.as_ref(), sentence_expr),
-        option_expr(rule.help.as_ref(), sentence_expr),
-        option_expr(rule.help_otherwise.as_ref(), sentence_expr),
+        option_expr(rule.help.as_ref(), help_expr),
+        option_expr(rule.help_otherwise.as_ref(), help_expr),
         option_expr(rule.related.as_ref(), template_expr),
         option_expr(rule.fix.as_ref().and_then(|fix| fix.title.as_ref()), sentence_expr),
         option_expr(rule.other_families.message.as_ref(), sentence_expr),
-        option_expr(rule.other_families.help.as_ref(), sentence_expr),
+        option_expr(rule.other_families.help.as_ref(), help_expr),
     )
 }
 
@@ -216,6 +218,10 @@ fn assigned_expr(value: &Assigned) -> String {
 }
 
 fn sentence_expr(sentence: &Sentence) -> String {
+    variants_expr(sentence, template_expr)
+}
+
+fn variants_expr(sentence: &Sentence, template_expr: impl Fn(&Template) -> String) -> String {
     if let Sentence::One(text) = sentence {
         return format!("MessageTemplate::One({})", template_expr(text));
     }
@@ -226,8 +232,56 @@ fn sentence_expr(sentence: &Sentence) -> String {
 }
 
 fn template_expr(text: &Template) -> String {
-    let pieces = format::parse_template(&text.0).expect("a template, as RuleFile::read checks");
-    let pieces = comma_list(&pieces, |piece| match piece {
+    pieces_expr(&pieces_of(text))
+}
+
+fn pieces_of(text: &Template) -> Vec<ParsedPiece<'_>> {
+    format::parse_template(&text.0).expect("a template, as RuleFile::read checks")
+}
+
+/// Marks where the opt-out of a help starts, and where the help first advises removing a line.
+fn mark_help<'a>(mut pieces: Vec<ParsedPiece<'a>>, opt_out: Option<&str>) -> Vec<ParsedPiece<'a>> {
+    if let Some(opt_out) = opt_out {
+        insert_mark(&mut pieces, |text| text.find(opt_out), |_| ParsedPiece::OptOut);
+    }
+    insert_mark(
+        &mut pieces,
+        |text| Some(text.find("remove ")? + "remove ".len()),
+        |object| {
+            let word = object.split([' ', '=', ',', ';', ':']).next().unwrap_or_default();
+            ParsedPiece::Removal(super::vocabulary::is_key(word).then(|| word.to_owned()))
+        },
+    );
+    pieces
+}
+
+/// Divides the first text in which `find` has a result, and inserts the mark for the text that follows.
+fn insert_mark<'a>(
+    pieces: &mut Vec<ParsedPiece<'a>>,
+    find: impl Fn(&str) -> Option<usize>,
+    mark: impl Fn(&str) -> ParsedPiece<'a>,
+) {
+    for (index, piece) in pieces.iter().enumerate() {
+        if let ParsedPiece::Text(text) = piece
+            && let Some(at) = find(text)
+        {
+            let (before, after) = text.split_at(at);
+            let divided = [ParsedPiece::Text(before.into()), mark(after), ParsedPiece::Text(after.into())];
+            pieces.splice(
+                index..=index,
+                divided.into_iter().filter(|piece| *piece != ParsedPiece::Text(String::new())),
+            );
+            return;
+        }
+    }
+}
+
+fn pieces_expr(pieces: &[ParsedPiece<'_>]) -> String {
+    let pieces = comma_list(pieces, |piece| match piece {
+        ParsedPiece::OptOut => "MessagePiece::OptOut".into(),
+        ParsedPiece::Removal(key) => {
+            format!("MessagePiece::Removal({})", option_expr(key.as_deref(), key_constant))
+        }
         ParsedPiece::Text(text) => format!("MessagePiece::Text({text:?})"),
         ParsedPiece::Value(key) => {
             format!("MessagePiece::Value({})", key_ref_expr(&KeyRef((*key).to_owned())))

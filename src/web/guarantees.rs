@@ -41,7 +41,7 @@ pub(super) fn list(task: &Task, document: &Document) -> Vec<ClientGuarantees> {
     if !classification.is_checked() || document.is_skipped() {
         return Vec::new();
     }
-    let file = File { id: FileId(0), document, classification: &classification };
+    let file = File { id: FileId(0), part: 0, document, classification: &classification };
     let target = CheckTarget {
         is_role_given: task.applied.role.is_some(),
         ..CheckTarget::new(&file, task.applied.clients)

@@ -39,9 +39,9 @@ pub(crate) fn finding(rule: &'static str, span: Option<Span>) -> Finding {
         finding.span = span;
         finding.keys.clear();
         finding.clients = VersionSet::ALL;
-        finding.message.clear();
+        finding.message = "".into();
         finding.label = None;
-        finding.help = None;
+        finding.set_help(None);
         finding.related.clear();
         finding.fix = None;
     })
@@ -64,7 +64,7 @@ pub(crate) fn fix(file: usize, safe: bool, edits: &[(Span, &str)]) -> Fix {
     let edit = |&(span, text): &(Span, &str)| Edit::of(FileId(file), Change { span, text: text.to_owned() });
     let mut fix = REAL.fix.clone().expect("a duplicate key has a fix");
     fix.safe = safe;
-    fix.title = "write it as it is meant".into();
+    fix.action = "write it as it is meant".into();
     fix.edits = edits.iter().map(edit).collect();
     fix
 }

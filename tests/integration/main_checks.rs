@@ -227,7 +227,7 @@ fn opting_out_is_offered_unless_explicit_requests_in_flight_could_reorder_record
         [(1, "set acks=all, or set enable.idempotence=false if this is intended"), (2, "set acks=all")]
     {
         let finding = only_finding(BY_ACKS, "3.9.1", &format!("acks=1\n{IN_FLIGHT}={in_flight}"));
-        assert_eq!(finding.help.as_deref(), Some(help), "{in_flight}");
+        assert_eq!(finding.help().as_deref(), Some(help), "{in_flight}");
     }
 }
 
@@ -236,7 +236,7 @@ fn a_producer_that_never_retries_is_not_warned_about_duplicates() {
     for (retries, ending) in [(0, ", as does retries=0"), (3, ": retries can duplicate and reorder records")]
     {
         let finding = only_finding(BY_IN_FLIGHT, "3.9.1", &format!("retries={retries}\n{IN_FLIGHT}=6"));
-        assert_eq!(finding.message, format!("{IN_FLIGHT}=6 disables idempotence{ending}"));
+        assert_eq!(finding.message.to_string(), format!("{IN_FLIGHT}=6 disables idempotence{ending}"));
     }
 }
 
@@ -303,7 +303,7 @@ fn a_transactional_producer_is_told_to_change_only_the_lines_that_stop_it() {
     ] {
         let settings = format!("transactional.id=ledger\n{settings}");
         let finding = only_finding("transactional-without-idempotence", release, &settings);
-        assert_eq!(finding.help.as_deref(), Some(help), "{settings}");
+        assert_eq!(finding.help().as_deref(), Some(help), "{settings}");
         assert_eq!(finding.fix.is_some(), has_fix, "{settings}");
     }
 }
@@ -316,7 +316,7 @@ fn the_help_for_a_conflict_covers_other_conflicts_but_its_fix_does_not() {
     ] {
         let settings = format!("transactional.id=ledger\n{IN_FLIGHT}=6\n{other}");
         let finding = only_finding("idempotence-above-five-in-flight", "2.8.2", &settings);
-        assert_eq!(finding.help.as_deref(), Some(help), "{other}");
+        assert_eq!(finding.help().as_deref(), Some(help), "{other}");
         assert_eq!(fix_title(&finding), Some("set max.in.flight.requests.per.connection=5"), "{other}");
     }
 }
@@ -372,7 +372,7 @@ fn only_finding(rule: &str, release: &str, settings: &str) -> Finding {
 }
 
 fn fix_title(finding: &Finding) -> Option<&str> {
-    finding.fix.as_ref().map(|fix| &*fix.title)
+    finding.fix.as_ref().map(|fix| &*fix.action)
 }
 
 /// Whether a report has a warning or an error at a line, or a gap for that line's file.

@@ -70,7 +70,7 @@ fn apply_suppressions(source: &Source, found: Vec<Finding>) -> (Vec<Finding>, Ve
     let mut options = Options::default();
     options.rules.set(rule(DISABLED_RULE).unwrap(), false);
     apply(
-        &File { id: FileId(0), document: &document, classification: &classification },
+        &File { id: FileId(0), part: 0, document: &document, classification: &classification },
         VersionSet::ALL,
         &options,
         found,

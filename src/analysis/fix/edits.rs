@@ -226,11 +226,7 @@ pub(super) mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::{
-        analysis::finding::{Outcome, Severity},
-        base::version::VersionSet,
-        kafka::Role,
-    };
+    use crate::analysis::finding::{Outcome, Severity};
 
     /// Creates a finding in the first file, with a fix that consists of `edits`.
     pub(in crate::analysis::fix) fn finding(
@@ -244,20 +240,8 @@ pub(super) mod tests {
             text: (*text).to_owned(),
         };
         Finding {
-            rule,
-            severity: Severity::Warning,
-            outcome: Outcome::Hygiene,
-            file: FileId(0),
-            span: None,
-            keys: Vec::new(),
-            roles: vec![Role::Producer],
-            inner: Vec::new(),
-            clients: VersionSet::ALL,
-            message: String::new(),
-            label: None,
-            help: None,
-            related: Vec::new(),
-            fix: Some(Fix { safe, title: "".into(), edits: edits.iter().map(edit).collect() }),
+            fix: Some(Fix::new(safe, "".into(), edits.iter().map(edit).collect())),
+            ..Finding::new(rule, Severity::Warning, Outcome::Hygiene, FileId(0))
         }
     }
 

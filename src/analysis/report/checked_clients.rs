@@ -8,6 +8,7 @@ use crate::input::client::DeclaredInstance;
 pub(crate) type PartlyCheckedFiles = HashMap<String, CheckedClients>;
 
 /// The clients whose findings in one file are all in the report.
+#[derive(Clone, Debug)]
 pub(crate) enum CheckedClients {
     /// The run does not know which other clients load the file.
     Only(HashSet<DeclaredInstance>),

@@ -3,10 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::Report;
-use crate::{
-    analysis::finding::FileId,
-    input::document::{Document, Host},
-};
+use crate::analysis::finding::{FileId, NamesInUse, creating_function, name_in_settings};
 
 /// The names of all clients in a report.
 pub(super) struct ClientNames<'a> {
@@ -14,13 +11,6 @@ pub(super) struct ClientNames<'a> {
     functions: HashSet<&'a str>,
     /// The clients that each file configures. Many services have a channel `orders`, so these names count only there.
     by_file: HashMap<&'a str, HashSet<&'a str>>,
-}
-
-/// The names that still stand for a client, as seen from one file.
-#[derive(Clone, Copy)]
-pub(super) struct NamesInUse<'a> {
-    functions: &'a HashSet<&'a str>,
-    clients: Option<&'a HashSet<&'a str>>,
 }
 
 impl<'a> ClientNames<'a> {
@@ -43,26 +33,4 @@ impl<'a> ClientNames<'a> {
         let clients = self.by_file.get(self.report.file(file).source().name());
         NamesInUse { functions: &self.functions, clients }
     }
-}
-
-impl NamesInUse<'_> {
-    pub(super) fn has_function(self, name: &str) -> bool {
-        self.functions.contains(name)
-    }
-
-    pub(super) fn has_client(self, name: &str) -> bool {
-        self.clients.is_some_and(|names| names.contains(name))
-    }
-}
-
-/// Returns the name of the function that creates a client, if the client is defined in source code.
-pub(super) fn creating_function(part: &Document) -> Option<&str> {
-    let client = part.client()?;
-    if Host::of(part) == Some(Host::Code) { client.name.as_deref() } else { None }
-}
-
-/// Returns the name that settings give a client. It is the same in every container that runs the client.
-pub(super) fn name_in_settings(part: &Document) -> Option<&str> {
-    let client = part.client()?;
-    if Host::of(part) == Some(Host::Code) { None } else { client.name_in_every_container() }
 }

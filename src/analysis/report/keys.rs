@@ -2,11 +2,9 @@
 
 use std::collections::HashMap;
 
-use sha2::{Digest, Sha256};
-
 use super::Report;
 use crate::{
-    analysis::finding::{FileId, Finding},
+    analysis::finding::{FileId, Finding, short_digest},
     input::document::Entry,
 };
 
@@ -67,11 +65,4 @@ impl<'a> Values<'a> {
         });
         long.clone()
     }
-}
-
-/// Returns two bytes of a setting's SHA-256 digest in hex: enough to detect most changes to a secret, but too
-/// few to recover it by brute force.
-pub(super) fn short_digest(key: &str, value: &str) -> String {
-    let digest = Sha256::new().chain_update(key).chain_update([0]).chain_update(value).finalize();
-    format!("{:02x}{:02x}", digest[0], digest[1])
 }

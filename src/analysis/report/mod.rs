@@ -4,11 +4,10 @@ mod baseline;
 mod checked_clients;
 mod client_change;
 mod client_names;
-mod evidence;
+mod exceptions;
 mod json;
 mod keys;
 mod matcher;
-mod reach;
 mod redaction;
 mod regressions;
 mod review;
@@ -16,27 +15,27 @@ mod secrets;
 
 use std::{collections::HashMap, path::PathBuf, sync::Arc};
 
-pub(crate) use self::{
-    checked_clients::{CheckedClients, PartlyCheckedFiles},
-    evidence::{FindingFacts, FindingKey},
-    reach::{AffectedClients, Causes},
-};
+pub(crate) use self::checked_clients::{CheckedClients, PartlyCheckedFiles};
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
 pub(crate) use client_change::{ChangeStatus, ClientChange};
 pub use json::{LazySequence, write_json};
 pub use keys::Values;
-pub(crate) use redaction::{PublicSpans, Redaction, Redactions};
+pub(crate) use redaction::{Redaction, Redactions};
 pub(crate) use regressions::match_in_place;
 pub use regressions::retain_regressions;
 pub(crate) use review::{GateNotice, Review};
 pub use secrets::{Secrets, SecretsCache};
 
 use crate::{
-    analysis::finding::{FileId, Finding, Severity},
-    analysis::suppress::Suppressed,
-    base::rule_id,
-    base::source::{Position, Source},
-    base::version::{Version, VersionSet},
+    analysis::{
+        finding::{FileId, Finding, Severity},
+        suppress::Suppressed,
+    },
+    base::{
+        rule_id,
+        source::{Position, Source, Span},
+        version::{Version, VersionSet},
+    },
     input::document::{Document, Gap},
     kafka::Role,
     model::classify::Classification,
@@ -49,7 +48,7 @@ pub(crate) const MAX_FINDINGS: usize = 1000;
 ///
 /// A report keeps the checked documents together with the findings, which refer to them by index, so that
 /// renderers can compute positions, show snippets and redact secrets without reading the files again.
-#[derive(Default, Debug)]
+#[derive(Clone, Default, Debug)]
 #[non_exhaustive]
 pub struct Report {
     /// The checked files, indexed by [`FileId`].
@@ -65,6 +64,8 @@ pub struct Report {
     pub here: String,
     /// The base directory for terminal hyperlinks on file names, or `None` if hyperlinks are disabled.
     pub links: Option<PathBuf>,
+    /// The files that clients outside the run may load too, each with its checked clients.
+    pub(crate) partly_checked: PartlyCheckedFiles,
 }
 
 /// A file, or a place in one, with Kafka settings that were not checked.
@@ -121,7 +122,7 @@ impl NotChecked {
 }
 
 /// A checked file, with the role and the releases that it was checked for and the reasons for both.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ReportedFile {
     /// The parsed file.
@@ -138,6 +139,8 @@ pub struct ReportedFile {
     pub client_because: Arc<str>,
     /// Whether the file's project lets suppression comments excuse findings.
     pub(crate) allows_comments: bool,
+    /// The text that may be shown although it is no setting, such as a value of a chart or a selector in `ackward.toml`.
+    pub(crate) public_spans: Vec<Span>,
 }
 
 impl ReportedFile {
@@ -156,6 +159,7 @@ impl ReportedFile {
             clients: VersionSet::one(release),
             client_because: Arc::clone(client_because),
             allows_comments: true,
+            public_spans: Vec::new(),
         }
     }
 
@@ -230,6 +234,6 @@ impl Report {
         name(a)
             .cmp(name(b))
             .then_with(|| sort_key(a).cmp(&sort_key(b)))
-            .then_with(|| a.message.cmp(&b.message))
+            .then_with(|| a.message.to_string().cmp(&b.message.to_string()))
     }
 }

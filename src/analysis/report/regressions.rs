@@ -3,12 +3,12 @@
 use std::{collections::BTreeMap, mem::take};
 
 use super::{
-    AffectedClients, Report,
+    Report,
     baseline::{Baseline, BaselineRoot, Known, baseline_entries},
     client_names::ClientNames,
 };
 use crate::{
-    analysis::finding::{Finding, Severity},
+    analysis::finding::{AffectedClients, Finding, Severity},
     base::sort::group_by_key,
 };
 

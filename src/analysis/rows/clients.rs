@@ -8,7 +8,7 @@ use super::{
     values::ClientValues,
 };
 use crate::{
-    analysis::rule::{evaluation::ClientKey, project_facts::ProjectFacts},
+    analysis::{finding::ClientKey, rule::project_facts::ProjectFacts},
     base::{source::Span, stage::are_before_production, version::VersionSet},
     input::{
         client::{

@@ -11,9 +11,11 @@ use super::{
     values::ClientValues,
 };
 use crate::{
-    analysis::rule::{
-        evaluation::ClientKey, input::RuleInput, options::Options, policy, project_facts::ProjectFacts,
-        target::CheckTarget,
+    analysis::{
+        finding::ClientKey,
+        rule::{
+            input::RuleInput, options::Options, policy, project_facts::ProjectFacts, target::CheckTarget,
+        },
     },
     base::{
         sort::sorted_unique,
@@ -25,9 +27,11 @@ use crate::{
         document::Document,
     },
     kafka::{DeliveryGuarantee, Role, Value, key},
-    model::effective::{Setting, StartupVerdict},
-    model::framework::FrameworkClientName,
-    model::resolve::{ClientConfig, ResolvedClient},
+    model::{
+        effective::{Setting, StartupVerdict},
+        framework::FrameworkClientName,
+        resolve::{ClientConfig, ResolvedClient},
+    },
 };
 
 /// The fields of a [`ListedClient`] that a caller needs.

@@ -8,12 +8,11 @@ use super::{
 use crate::{
     analysis::finding::{Edit, FileId, Finding, InnerClient},
     analysis::rule::{
-        AdviceTable, Clause,
         definition::{Argument, Variant, rule},
         engine_finding::bare_finding,
         message::Details,
         options::Options,
-        policy::{self, Violation},
+        policy::{self},
         rejects_override,
         target::CheckTarget,
     },
@@ -34,7 +33,7 @@ pub(crate) fn report_uncommitted_reads(
     options: &Options,
     reader: &ListedClient,
     writer: &str,
-) -> Option<Violation> {
+) -> Option<Finding> {
     let part = ResolvablePart::all(target, options).into_iter().find(|part| part.index == reader.part)?;
     let mut by_release = Vec::new();
     let mut corrections = Vec::new();
@@ -49,22 +48,22 @@ pub(crate) fn report_uncommitted_reads(
     });
 
     let mut finding = by_release.into_iter().reduce(|newer, older| add_older_release(newer, &older))?;
-    let mut advice = AdviceTable::default();
+    finding.corrections = corrections;
     if reader.has_guarantee(ReadCommitted).is_none() {
-        advice.add(Clause::Note("settings that were not read may override this".into()), &mut finding);
+        finding.add_note("settings that were not read may override this");
     }
-    let mut violation = policy::apply_to_pipeline_reader(finding, advice, &corrections, &part.input, options);
+    policy::apply_to_pipeline_reader(&mut finding, &part.input, options);
 
     // Baselines know the setting of a plain or declared file by the key that the client receives.
     let document = part.input.document;
     if !document.is_whole_file() {
-        for key in &mut violation.finding.keys {
+        for key in &mut finding.keys {
             if let Some(entry) = document.last(key).filter(|entry| !entry.span().is_empty()) {
                 *key = entry.raw_key().into();
             }
         }
     }
-    Some(Violation { client: part.index, ..violation })
+    Some(finding)
 }
 
 /// Returns the finding for one release, and adds to `corrections` what its help asks for.
@@ -117,7 +116,7 @@ fn finding_on_release(
     };
 
     if let Some(fix) = &mut finding.fix {
-        fix.title = format!("set {setting}").into();
+        fix.action = format!("set {setting}").into();
     }
     Some(finding)
 }

@@ -3,7 +3,6 @@
 use std::collections::HashSet;
 
 use super::{
-    advice::Clause,
     client_context::{ClientContext, ClientState},
     collector::Collector,
     definition::{PolicyFlag, Rule, RuleSet},
@@ -15,51 +14,51 @@ use super::{
     native,
     options::Options,
     pairs,
-    policy::{self, Violation},
+    policy::{self},
     refusal::{report_refusal, reportable_refusals},
     target::{CheckTarget, File},
 };
 use crate::{
-    analysis::finding::Outcome,
+    analysis::finding::{Clause, Finding, Outcome},
     base::version::{Version, VersionSet},
     input::{
         client::{ClientLibrary, EvidenceLevel, Inference},
         document::{Document, Entry},
     },
     kafka::{DeliveryUse, KeyId, java_trim},
-    model::classify::Classification,
-    model::resolve::{ClientSettings, are_exclusive, branch_dependent_entries},
+    model::{
+        classify::Classification,
+        resolve::{ClientSettings, are_exclusive, branch_dependent_entries},
+    },
 };
 
 /// The maximum number of values to check in the branches of a template. Each costs one more check of the file.
 const MAX_BRANCH_VALUES: usize = 32;
 
 /// Checks a single part of a file, or a whole file that has no parts.
-pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
+pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
     let document = target.file.document;
     let options = &*options.for_client(document);
     let declared = target.with_declared_releases(options);
-    let mut violations = run_rules(&declared, options);
+    let mut findings = run_rules(&declared, options);
 
     // If the library may be either one, report only what is a mistake for both.
     if document.client().is_some_and(|client| client.library == ClientLibrary::LibrdkafkaOrJava) {
         let as_java = run_rules(&target.with_releases(VersionSet::one(Version::NEWEST)), options);
-        policy::intersect_with_java_violations(&mut violations, &as_java);
+        policy::intersect_with_java_findings(&mut findings, &as_java);
     }
 
     // The branches of a template add only what is not reported yet.
     let mut in_branches = check_branches(&declared, options);
-    in_branches.retain(|Violation { finding, .. }| {
-        violations
-            .iter()
-            .all(|reported| (reported.finding.rule, reported.finding.span) != (finding.rule, finding.span))
+    in_branches.retain(|finding| {
+        findings.iter().all(|reported| (reported.rule, reported.span) != (finding.rule, finding.span))
     });
-    violations.extend(in_branches);
-    violations
+    findings.extend(in_branches);
+    findings
 }
 
 /// Reports the settings of a template that disable idempotence in some of the files that it renders.
-fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
+fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
     let document = target.file.document;
     let mut checked = HashSet::new();
     let entries = branch_dependent_entries(document).into_iter();
@@ -67,27 +66,26 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
         DeliveryUse::Decisive.includes(entry.key) && checked.insert((entry.key, entry.value))
     });
 
-    let mut violations = Vec::new();
+    let mut findings = Vec::new();
     for entry in entries.take(MAX_BRANCH_VALUES) {
         let classification = classification_in_branch(&target.file, entry);
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };
-        for mut violation in run_rules(&branch, options) {
-            let finding = &mut violation.finding;
+        for mut finding in run_rules(&branch, options) {
             let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
             if !is_at_entry
-                || !PolicyFlag::SingleCause.applies_to(finding)
+                || !PolicyFlag::SingleCause.applies_to(&finding)
                 || finding.outcome == Outcome::RefusesToStart
             {
                 continue;
             }
 
             finding.fix = None;
-            violation.advise(Clause::Note("the template decides whether this line applies".into()));
-            violation.evidence = violation.evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer));
-            violations.push(violation);
+            finding.advise(Clause::Note("the template decides whether this line applies".into()));
+            finding.evidence = finding.evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer));
+            findings.push(finding);
         }
     }
-    violations
+    findings
 }
 
 /// Returns the file's classification without the entries that override `entry`, and without the delivery settings in
@@ -108,7 +106,7 @@ fn classification_in_branch(file: &File<'_>, entry: Entry<'_>) -> Classification
 
 /// Runs the rules on a client and applies the policy to their findings. The releases must all belong to one client
 /// library.
-fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
+fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
     let Some(input) = RuleInput::of(target, options) else { return Vec::new() };
     let document = input.document;
     let clients = target.releases;
@@ -133,13 +131,13 @@ fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
         native::problems::report(check);
     }
 
-    let mut violations = policy::apply(collector.finish(), &input, options);
+    let mut findings = policy::apply(collector.finish(), &input, options);
     if document.is_part() {
-        for key in violations.iter_mut().flat_map(|violation| &mut violation.finding.keys) {
+        for key in findings.iter_mut().flat_map(|finding| &mut finding.keys) {
             replace_with_raw_key(key, document);
         }
     }
-    violations
+    findings
 }
 
 /// Whether every value is empty, as in a template.
@@ -237,7 +235,8 @@ mod tests {
             for (role, text) in example.files {
                 let document = read(Source::new("a.properties", text.as_bytes().to_vec()));
                 let classification = classify_as(&document, *role, "the example says so");
-                let file = File { id: FileId(0), document: &document, classification: &classification };
+                let file =
+                    File { id: FileId(0), part: 0, document: &document, classification: &classification };
                 let options = Options { complete: example.complete, ..Options::default() };
                 let Some(input) = RuleInput::of(&CheckTarget::new(&file, VersionSet::ALL), &options) else {
                     continue;
@@ -259,8 +258,7 @@ mod tests {
                         .iter()
                         .filter(|rule| rule.applies_to(view.role, version) && !triggered.contains(rule));
                     others.for_each(|rule| evaluate(rule, &cx, &mut found));
-                    let fired: Vec<&str> =
-                        found.finish().findings.iter().map(|finding| finding.rule).collect();
+                    let fired: Vec<&str> = found.finish().iter().map(|finding| finding.rule).collect();
                     assert!(fired.is_empty(), "{fired:?} fire unasked at\n{text}");
                 }
             }

@@ -5,16 +5,17 @@ use std::{borrow::Cow, num::NonZeroU32};
 use foldhash::{HashMap, HashSet};
 
 use super::{
-    advice::{AdviceTable, Clause},
     by_release,
     definition::{MessagePiece, MessageTemplate, Rule, rule},
     message::Rendered,
 };
 use crate::{
-    analysis::finding::{FileId, Finding, InnerClient, Outcome, Severity},
-    base::sort::group_by_key,
-    base::source::Span,
-    base::version::{Family, VersionSet},
+    analysis::finding::{Advice, Clause, FileId, Finding, InnerClient, Message, Outcome, Severity},
+    base::{
+        sort::group_by_key,
+        source::Span,
+        version::{Family, VersionSet},
+    },
     input::client::Correction,
     kafka::Role,
     model::effective::exists,
@@ -51,38 +52,6 @@ impl Grade {
 /// A rule id with the file and span of a finding.
 type RuleLocation = (&'static str, FileId, Option<Span>);
 
-/// The findings of one client or file, before the policy is applied.
-#[derive(Default)]
-pub(super) struct Collected {
-    pub(super) findings: Vec<Finding>,
-    pub(super) advice: AdviceTable,
-    pub(super) corrections: Corrections,
-}
-
-/// The corrections of the findings that have any. `Finding` is public and cannot gain a field.
-#[derive(Default)]
-pub(super) struct Corrections(HashMap<RuleLocation, Vec<Correction>>);
-
-impl Corrections {
-    pub(super) fn of(&self, finding: &Finding) -> &[Correction] {
-        self.0.get(&(finding.rule, finding.file, finding.span)).map_or(&[], Vec::as_slice)
-    }
-
-    fn add(&mut self, location: RuleLocation, corrections: Vec<Correction>) {
-        for correction in corrections {
-            let recorded = self.0.entry(location).or_default();
-            if !recorded.contains(&correction) {
-                recorded.push(correction);
-            }
-        }
-    }
-
-    /// Gives a finding the corrections of the `cause` whose help it takes over.
-    fn inherit(&mut self, finding: &Finding, cause: &Finding) {
-        self.0.insert((finding.rule, finding.file, finding.span), self.of(cause).to_vec());
-    }
-}
-
 /// Accumulates the findings of one client or file.
 ///
 /// Rules run once per role and release, so one mistake is usually reported many times. The collector merges
@@ -97,8 +66,6 @@ pub(super) struct Collector {
     previous: Vec<Option<NonZeroU32>>,
     /// The messages of each finding that was added more than once, with their releases.
     messages: HashMap<usize, Vec<(VersionSet, Rendered)>>,
-    advice: AdviceTable,
-    corrections: Corrections,
 }
 
 impl Collector {
@@ -126,9 +93,9 @@ impl Collector {
             let messages = self
                 .messages
                 .entry(index)
-                .or_insert_with(|| vec![(earlier_releases, Rendered::take_from(finding, &self.advice))]);
+                .or_insert_with(|| vec![(earlier_releases, Rendered::take_from(finding))]);
             let mut texts = texts();
-            self.corrections.add(location, std::mem::take(&mut texts.corrections));
+            finding.add_corrections(&std::mem::take(&mut texts.corrections));
             match messages.iter_mut().find(|(_, other)| *other == texts) {
                 Some((releases, _)) => *releases = releases.union(clients),
                 None => messages.push((clients, texts)),
@@ -140,27 +107,15 @@ impl Collector {
         // The stored index is one-based.
         self.previous.push(latest.and_then(|index| NonZeroU32::new(u32::try_from(index + 1).ok()?)));
 
-        let Rendered { message, label, advice, related, fix, corrections } = texts();
-        self.corrections.add(location, corrections);
-        let mut finding = Finding {
-            rule: rule.id,
+        self.findings.push(Finding {
             severity: grade.severity,
             outcome: grade.outcome,
-            file: site.file,
-            span: site.span,
             keys: site.keys,
             roles: site.roles,
             inner: site.inner.into_iter().collect(),
             clients,
-            message,
-            label,
-            help: None,
-            related,
-            fix,
-        };
-
-        self.advice.set(advice, &mut finding);
-        self.findings.push(finding);
+            ..texts().into_finding(rule, site.file, site.span)
+        });
     }
 
     /// Searches the findings of one rule and location, backwards from `last`, for one with the same grade,
@@ -181,12 +136,13 @@ impl Collector {
     }
 
     /// Merges the collected findings and returns them sorted by location and rule.
-    pub(super) fn finish(mut self) -> Collected {
+    pub(super) fn finish(mut self) -> Vec<Finding> {
         // Frees the index, which can be large.
         (self.last_index, self.previous) = Default::default();
         for (index, messages) in self.messages.drain() {
-            merge_messages(&mut self.findings[index], messages, &mut self.advice);
+            merge_messages(&mut self.findings[index], messages);
         }
+        self.share_corrections();
         self.merge_syntax_causes();
         self.drop_superseded();
         self.merge_roles();
@@ -195,11 +151,24 @@ impl Collector {
             let location = |finding: &Finding| (finding.file, finding.span.map(|span| span.start));
             location(a).cmp(&location(b)).then_with(|| a.rule.cmp(b.rule)).then_with(|| a.keys.cmp(&b.keys))
         });
-        Collected { findings: self.findings, advice: self.advice, corrections: self.corrections }
+        self.findings
     }
-}
 
-impl Collector {
+    /// Gives each finding the corrections of all that its rule has at its location. Merging then loses none.
+    fn share_corrections(&mut self) {
+        let mut by_location: HashMap<RuleLocation, Vec<Correction>> = HashMap::default();
+        for Finding { rule, file, span, corrections, .. } in &mut self.findings {
+            if !corrections.is_empty() {
+                by_location.entry((rule, *file, *span)).or_default().append(corrections);
+            }
+        }
+        for finding in &mut self.findings {
+            if let Some(corrections) = by_location.get(&(finding.rule, finding.file, finding.span)) {
+                finding.add_corrections(corrections);
+            }
+        }
+    }
+
     /// Merges findings that differ only in their role, if they agree on every release that has both roles.
     fn merge_roles(&mut self) {
         if self.findings.iter().all(|finding| finding.roles == self.findings[0].roles) {
@@ -341,12 +310,13 @@ impl Collector {
                 }
                 explained = explained.union(refusal.clients);
 
-                let mut advice = self.advice.get(&cause);
-                let remedy = advice.remedy.map(|remedy| format!("{}; {remedy}", cause.message));
-                advice.remedy = remedy.or_else(|| Some(cause.message.clone()));
-                self.advice.set(advice, refusal);
+                let remedy = match &cause.advice.remedy {
+                    Some(remedy) => format!("{}; {remedy}", cause.message),
+                    None => cause.message.to_string(),
+                };
+                refusal.advice = Advice { remedy: Some(remedy), ..cause.advice.clone() };
 
-                self.corrections.inherit(refusal, &cause);
+                refusal.corrections.clone_from(&cause.corrections);
                 refusal.fix = refusal.fix.take().or_else(|| cause.fix.clone());
                 refusal.related.append(&mut cause.related.clone());
                 add_keys_and_releases(refusal, cause.keys.clone(), VersionSet::NONE);
@@ -362,38 +332,37 @@ impl Collector {
 }
 
 /// Merges the per-release `messages` into the message, label, help and fix of `finding`.
-fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered)>, table: &mut AdviceTable) {
+fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered)>) {
     if let [(_, texts)] = &mut messages[..] {
         let Rendered { message, label, advice, related, fix, .. } = std::mem::take(texts);
         finding.message = message;
         finding.label = label;
-        table.set(advice, finding);
+        finding.advice = advice;
         finding.related = related;
         finding.fix = fix;
         return;
     }
 
-    let text = |field: fn(&Rendered) -> Option<&str>| {
-        by_release::merge_texts(messages.iter().map(|(releases, texts)| (*releases, field(texts))))
+    let text = |field: fn(&Rendered) -> Option<String>| {
+        let texts: Vec<_> = messages.iter().map(|(releases, texts)| (*releases, field(texts))).collect();
+        by_release::merge_texts(texts.iter().map(|(releases, text)| (*releases, text.as_deref())))
     };
-    finding.message = text(|texts| Some(&texts.message)).unwrap_or_default();
-    finding.label = text(|texts| texts.label.as_deref()).map(Cow::Owned);
+    let message = text(|texts| Some(texts.message.to_string())).unwrap_or_default();
+    finding.message = Message::from(message.as_str())
+        .or_if_started(text(|texts| texts.message.if_started().map(Into::into)));
+    finding.label = text(|texts| texts.label.as_deref().map(Into::into)).map(Cow::Owned);
 
     // At this stage, the only clause is the note about a framework's settings.
-    let notes: Vec<_> = messages
-        .iter()
-        .map(|(releases, texts)| (*releases, texts.advice.clauses.first().map(Clause::text)))
-        .collect();
-    let note = by_release::merge_texts(notes.iter().map(|(releases, note)| (*releases, note.as_deref())));
+    let note = text(|texts| texts.advice.clauses.first().map(Clause::text));
 
     let mut advice = messages[0].1.advice.clone();
-    advice.remedy = text(|texts| texts.advice.remedy.as_deref());
+    advice.remedy = text(|texts| texts.advice.remedy.clone());
     // Like a fix, an opt-out must be right on every release.
     advice
         .opt_out
         .take_if(|opt_out| messages.iter().any(|(_, texts)| texts.advice.opt_out.as_ref() != Some(opt_out)));
     advice.clauses = Vec::from_iter(note.map(Clause::Note));
-    table.set(advice, finding);
+    finding.advice = advice;
 
     let mut texts = messages.into_iter().map(|(_, texts)| texts);
     let Some(first) = texts.next() else { return };
@@ -404,11 +373,11 @@ fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered
 
 impl Rendered {
     /// Moves the message, label, help, related locations and fix out of `finding`.
-    fn take_from(finding: &mut Finding, table: &AdviceTable) -> Self {
+    fn take_from(finding: &mut Finding) -> Self {
         Self {
             message: std::mem::take(&mut finding.message),
             label: finding.label.take(),
-            advice: table.get(finding),
+            advice: std::mem::take(&mut finding.advice),
             related: std::mem::take(&mut finding.related),
             fix: finding.fix.take(),
             corrections: Vec::new(),
@@ -418,7 +387,9 @@ impl Rendered {
 
 /// Whether a rule's message, label and help are the same on every release.
 fn has_constant_texts(rule: &Rule) -> bool {
-    let is_plain = |piece: &MessagePiece| matches!(piece, MessagePiece::Text(_));
+    let is_plain = |piece: &MessagePiece| {
+        matches!(piece, MessagePiece::Text(_) | MessagePiece::OptOut | MessagePiece::Removal(_))
+    };
     let is_constant = |sentence: MessageTemplate| matches!(sentence, MessageTemplate::One(text) if text.iter().all(is_plain));
     let texts = &rule.texts;
     // The exception of a start-up failure depends on the release.

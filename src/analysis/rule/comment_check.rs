@@ -32,26 +32,15 @@ impl CommentCheck<'_> {
             return None;
         }
 
-        let Rendered { message, label, advice, related, fix, .. } = Rendered::of(rule, details, None);
         let severity = self.options.severities.iter().rfind(|(other, _)| other.id == rule.id);
         let non_java_part = self.file.parts().find(|part| part.document.family() != Family::Java);
         let clients = non_java_part.map_or(self.clients, |part| part.releases(self.clients, self.options));
 
         Some(Finding {
-            rule: rule.id,
             severity: severity.map_or(rule.severity, |(_, severity)| *severity),
-            outcome: rule.outcome,
-            file: self.file.id,
-            span: Some(span),
-            keys: Vec::new(),
             roles: self.file.classification.roles(),
-            inner: Vec::new(),
             clients,
-            message,
-            label,
-            help: advice.help().map(Into::into),
-            related,
-            fix,
+            ..Rendered::of(rule, details, None).into_finding(rule, self.file.id, Some(span))
         })
     }
 

@@ -6,8 +6,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{FileId, Finding},
-    base::{source::Span, version::VersionSet},
-    kafka::Role,
+    base::source::Span,
 };
 
 /// Creates a finding on behalf of the engine, with no keys, roles or releases.
@@ -22,21 +21,5 @@ pub(crate) fn engine_finding(
 
 /// Like [`engine_finding`], for a rule that need not be native.
 pub(crate) fn bare_finding(rule: &Rule, file: FileId, span: Option<Span>, details: &Details) -> Finding {
-    let Rendered { message, label, advice, related, fix, .. } = Rendered::of(rule, details, None);
-    Finding {
-        rule: rule.id,
-        severity: rule.severity,
-        outcome: rule.outcome,
-        file,
-        span,
-        keys: Vec::new(),
-        roles: vec![Role::Shared],
-        inner: Vec::new(),
-        clients: VersionSet::NONE,
-        message,
-        label,
-        help: advice.help().map(Into::into),
-        related,
-        fix,
-    }
+    Rendered::of(rule, details, None).into_finding(rule, file, span)
 }

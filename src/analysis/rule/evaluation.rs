@@ -1,20 +1,9 @@
 //! Records which clients the requirements were checked on, so that a list of clients can show the result.
 
 use crate::{
-    base::source::Span,
+    analysis::finding::ClientKey,
     kafka::{DeliveryGuarantee, Role},
 };
-
-/// Identifies a client in one environment within a run. It survives when rows or findings are merged or moved.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum ClientKey {
-    /// A client in a part of a file. `inner` is its name within a framework.
-    Read { path: String, part: usize, role: Role, inner: Option<String> },
-    /// A part of a file whose role is unknown.
-    Undecided { path: String, part: usize },
-    /// A place that may create a client.
-    Unread { path: String, span: Option<Span>, role: Option<Role> },
-}
 
 /// The result of checking one demand of a requirement, before any exception applies.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -61,7 +61,7 @@ pub(super) fn build_fix(
     }
     let title =
         render_optional(rule.texts.fix_title, details, Some(cx)).unwrap_or_else(|| join_and(&steps).into());
-    Some(Fix { safe: recipe.safe, title, edits })
+    Some(Fix::new(recipe.safe, title, edits))
 }
 
 /// Returns the settings that a rule's file asks for. They apply even if the fix cannot be built.

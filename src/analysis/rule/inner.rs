@@ -81,11 +81,11 @@ pub(super) fn check_with_worker(
             check_inner_client(connector, &resolved, client, &options.facts, options, &mut findings);
         }
     }
-    let mut findings = findings.finish().findings;
+    let mut findings = findings.finish();
 
     let mut without_worker = Collector::default();
     check_inner_clients(connector, clients, options, &mut without_worker);
-    let without_worker = without_worker.finish().findings;
+    let without_worker = without_worker.finish();
 
     // For anything less than a failure, the worker's setting may be the cause.
     findings
@@ -166,6 +166,9 @@ fn has_all_message_keys(rule: &Rule, effective: &Effective<'_>) -> bool {
     rule.texts.message.templates().flatten().all(|piece| match piece {
         MessagePiece::Value(key) => key.key().is_none_or(|key| effective.setting(key).is_some()),
         MessagePiece::Written(key) => effective.setting(*key).is_some(),
-        MessagePiece::Text(_) | MessagePiece::Argument(_) => true,
+        MessagePiece::Text(_)
+        | MessagePiece::Argument(_)
+        | MessagePiece::OptOut
+        | MessagePiece::Removal(_) => true,
     })
 }

@@ -12,15 +12,19 @@ use super::{
     target::CheckTarget,
 };
 use crate::{
-    analysis::finding::{FileId, Finding},
-    base::stage::Stage,
-    base::version::{Family, Version, VersionSet, releases},
+    analysis::finding::{ClientId, FileId, Finding},
+    base::{
+        stage::Stage,
+        version::{Family, Version, VersionSet, releases},
+    },
     input::document::{ClientKind, Document, Entry},
     kafka::{Client, Default, Definition, KEY_COUNT, KeyId, Role, Value, java_trim, key},
-    model::classify::{Classification, Kind},
-    model::effective::exists,
-    model::framework,
-    model::resolve::{ClientConfig, ClientSettings},
+    model::{
+        classify::{Classification, Kind},
+        effective::exists,
+        framework,
+        resolve::{ClientConfig, ClientSettings},
+    },
 };
 
 /// A file, or one part of a file, prepared for the rules.
@@ -31,6 +35,7 @@ use crate::{
 #[expect(clippy::struct_excessive_bools, reason = "separate facts about a file, not states")]
 pub(in crate::analysis) struct RuleInput<'a> {
     pub(in crate::analysis) id: FileId,
+    pub(in crate::analysis) client: ClientId,
     pub(in crate::analysis) document: &'a Document,
     /// The releases to check.
     pub(in crate::analysis) releases: VersionSet,
@@ -115,6 +120,7 @@ impl<'a> RuleInput<'a> {
 
         Some(Self {
             id: file.id,
+            client: ClientId { file: file.id.0, part: file.part },
             document,
             releases: target.releases,
             releases_in_doubt: options.certainty.in_doubt_for(document),

@@ -4,13 +4,12 @@ use std::borrow::Cow;
 
 pub(super) use super::display::{display_key, display_keys, display_value};
 use super::{
-    advice::Advice,
     client_context::ClientContext,
     definition::{Argument, KeyRef, MessagePiece, MessageTemplate, Rule, Variant},
 };
 use crate::{
-    analysis::finding::{Edit, Fix, Related},
-    base::version::Family,
+    analysis::finding::{Advice, Edit, FileId, Finding, Fix, Message, Related, Removal},
+    base::{source::Span, version::Family},
     input::client::Correction,
     kafka::{KeyId, Value},
 };
@@ -28,6 +27,8 @@ pub(crate) struct Details {
     pub cause: Option<KeyRef>,
     /// The settings that take effect if the user follows the help.
     pub corrections: Vec<Correction>,
+    /// The key whose line an argument of the help advises removing.
+    pub removed_key: Option<KeyId>,
 }
 
 impl Details {
@@ -74,7 +75,7 @@ pub(super) use shared_builder_methods;
 /// The rendered message, label and help of a finding, with its related locations and its fix.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub(super) struct Rendered {
-    pub(super) message: String,
+    pub(super) message: Message,
     pub(super) label: Option<Cow<'static, str>>,
     pub(super) advice: Advice,
     pub(super) related: Vec<Related>,
@@ -97,26 +98,64 @@ impl Rendered {
             message = format!("{message} ({exception})");
         }
 
+        let if_started = texts.message_if_started.and_then(|sentence| sentence.for_variant(details.variant));
+
         let help = sentence_for_family(texts.other_help, family).or(texts.help);
-        let help =
-            render_optional(help, details, cx).or_else(|| render_optional(texts.help_otherwise, details, cx));
+        let help = template_if_complete(help, details)
+            .or_else(|| template_if_complete(texts.help_otherwise, details));
         let fix = match rule.fix {
-            Some(recipe) if !details.edits.is_empty() => Some(Fix {
-                safe: recipe.safe,
-                title: render_optional(texts.fix_title, details, cx).unwrap_or_default(),
-                edits: details.edits.clone(),
-            }),
+            Some(recipe) if !details.edits.is_empty() => {
+                let action = render_optional(texts.fix_title, details, cx).unwrap_or_default();
+                Some(Fix::new(recipe.safe, action, details.edits.clone()))
+            }
             _ => None,
         };
 
         Self {
-            message,
+            message: Message::from(message.as_str())
+                .or_if_started(if_started.map(|text| render(text, details, cx).into())),
             label: render_optional(texts.label, details, cx),
-            advice: Advice::from_rule(rule.id, help.as_deref()),
+            advice: help.map(|help| render_advice(help, details, cx)).unwrap_or_default(),
             related: Vec::new(),
             fix,
             corrections: details.corrections.clone(),
         }
+    }
+
+    /// Returns a finding of `rule` that has these texts, but no keys or releases.
+    pub(super) fn into_finding(self, rule: &Rule, file: FileId, span: Option<Span>) -> Finding {
+        let Self { message, label, advice, related, fix, corrections } = self;
+        Finding {
+            span,
+            message,
+            label,
+            related,
+            fix,
+            advice,
+            corrections,
+            ..Finding::new(rule.id, rule.severity, rule.outcome, file)
+        }
+    }
+}
+
+fn render_advice(help: &[MessagePiece], details: &Details, cx: Option<&ClientContext<'_>>) -> Advice {
+    let mut alternatives = help.splitn(2, |piece| *piece == MessagePiece::OptOut);
+    let [remedy, opt_out] =
+        [alternatives.next(), alternatives.next()].map(|part| Some(render(part?, details, cx).into()));
+
+    let removal = help.iter().enumerate().find_map(|(index, piece)| {
+        let MessagePiece::Removal(key) = piece else { return None };
+        let supplied = match help.get(index + 1) {
+            Some(MessagePiece::Argument(argument)) => details.argument(*argument).and_then(KeyId::named),
+            _ => None,
+        };
+        Some(key.or(supplied).map_or(Removal::ReportedLine, Removal::Key))
+    });
+    Advice {
+        remedy,
+        opt_out,
+        removal: details.removed_key.map(Removal::Key).or(removal),
+        ..Advice::default()
     }
 }
 
@@ -140,12 +179,20 @@ pub(super) fn render_optional(
     details: &Details,
     cx: Option<&ClientContext<'_>>,
 ) -> Option<Cow<'static, str>> {
+    Some(render(template_if_complete(sentence, details)?, details, cx))
+}
+
+/// Returns the template of the variant in `details`, unless one of its arguments is unavailable.
+fn template_if_complete(
+    sentence: Option<MessageTemplate>,
+    details: &Details,
+) -> Option<&'static [MessagePiece]> {
     let text = sentence?.for_variant(details.variant)?;
     let is_known = |piece: &MessagePiece| match piece {
         MessagePiece::Argument(argument) => details.argument(*argument).is_some_and(|text| !text.is_empty()),
         _ => true,
     };
-    text.iter().all(is_known).then(|| render(text, details, cx))
+    text.iter().all(is_known).then_some(text)
 }
 
 /// Renders a template.
@@ -162,6 +209,7 @@ pub(super) fn render(
     for piece in template {
         match *piece {
             MessagePiece::Text(piece) => text.push_str(piece),
+            MessagePiece::OptOut | MessagePiece::Removal(_) => {}
             MessagePiece::Value(key) => {
                 text.push_str(&cx.map(|cx| format_effective_value(cx, key)).unwrap_or_default());
             }

@@ -5,7 +5,6 @@
 //! function in `native`. Rules assume that they see the whole configuration; `policy` corrects for that.
 
 mod accepted;
-mod advice;
 mod amount;
 mod by_release;
 mod certainty;
@@ -17,6 +16,7 @@ mod collector;
 mod comment_check;
 mod completeness;
 pub mod definition;
+pub(crate) mod demands;
 pub(super) mod display;
 pub(super) mod engine_finding;
 mod evaluate;
@@ -45,7 +45,6 @@ mod refusal;
 mod report;
 pub(super) mod required_value;
 mod role;
-pub(crate) mod shortfall;
 mod spelling;
 mod steps;
 pub(super) mod target;
@@ -53,17 +52,16 @@ mod text;
 mod unknown_key;
 mod vocabulary;
 
-pub(crate) use advice::{Advice, AdviceTable, Clause};
 pub use certainty::ReleaseCertainty;
 pub use check::check;
 pub(crate) use check::check_against_broker;
-pub(crate) use check::{check_each_client, deduplicate, with_profile_suffix};
+pub(crate) use check::{add_profile, check_each_client, deduplicate};
 pub use comment_check::{CommentCheck, suggest_rule};
 pub use definition::{Rule, RuleSet, rule, rules};
 #[cfg(feature = "system")]
 pub(crate) use engine_finding::bare_finding;
 pub(crate) use engine_finding::engine_finding;
-pub(crate) use evaluation::{ClientKey, Evaluation, Proof};
+pub(crate) use evaluation::{Evaluation, Proof};
 pub use facts::{BrokerFacts, Fact};
 pub use group::check_together;
 pub(crate) use group::{check_application, check_group};
@@ -73,10 +71,10 @@ pub use options::Options;
 pub(crate) use override_policy::rejects_override;
 pub use refusal::rule_for_refusal;
 pub(crate) use required_value::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint};
-pub(crate) use steps::{ClientPart, ConcernedClients, RemainingStep, step_to_commit};
+pub(crate) use steps::{ClientPart, ConcernedClients, step_to_commit};
 pub(crate) use target::CheckTarget;
 pub use target::File;
 
 pub(crate) use policy::{
-    DowngradeReason, KeyInModule, Violation, calls_line_ignored, is_about_delivery, keys_assumed_absent,
+    DowngradeReason, KeyInModule, calls_line_ignored, is_about_delivery, keys_assumed_absent,
 };

@@ -8,9 +8,10 @@ use super::{
     evaluate::evaluate,
     input::RuleInput,
     options::Options,
-    policy::{self, Violation},
+    policy::{self},
 };
 use crate::{
+    analysis::finding::Finding,
     base::version::VersionSet,
     kafka::{Role, java_trim, key},
     model::effective::is_placeholder,
@@ -38,33 +39,33 @@ pub(super) fn check_shared_file(
 
 /// Runs the pair rules on a group of related clients. Each rule reports a client only for the first partner
 /// that triggers it.
-pub(super) fn check_clients(inputs: &[RuleInput<'_>], options: &Options) -> Vec<Violation> {
-    let mut violations = Vec::new();
+pub(super) fn check_clients(inputs: &[RuleInput<'_>], options: &Options) -> Vec<Finding> {
+    let mut findings = Vec::new();
     for pair_rule @ (rule, _) in pair_rules(options) {
         let partners: Vec<_> = inputs.iter().filter(|other| may_trigger(rule, other)).collect();
-        for (client, subject) in inputs.iter().enumerate().filter(|(_, subject)| !subject.is_undecided) {
+        for subject in inputs.iter().filter(|subject| !subject.is_undecided) {
             let others = partners.iter().filter(|other| {
                 !std::ptr::eq(subject, **other) && !are_on_different_clusters(subject, other)
             });
 
             for other in others {
-                let mut findings = Collector::default();
+                let mut collector = Collector::default();
                 check_pair(
                     pair_rule,
                     (subject, subject.releases),
                     (other, other.releases),
                     options,
-                    &mut findings,
+                    &mut collector,
                 );
-                let of_pair = policy::apply_to_pair(findings.finish(), subject, other, options);
+                let of_pair = policy::apply_to_pair(collector.finish(), subject, other, options);
                 if !of_pair.is_empty() {
-                    violations.extend(of_pair.into_iter().map(|violation| Violation { client, ..violation }));
+                    findings.extend(of_pair);
                     break;
                 }
             }
         }
     }
-    violations
+    findings
 }
 
 fn pair_rules(options: &Options) -> impl Iterator<Item = PairRule> {

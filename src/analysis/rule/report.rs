@@ -3,7 +3,6 @@
 use std::{borrow::Cow, fmt::Display};
 
 use super::{
-    advice::Clause,
     certainty::DEFAULT_IDEMPOTENCE_RULES,
     client_context::ClientContext,
     collector::{Collector, FindingSite, Grade},
@@ -13,14 +12,14 @@ use super::{
     spelling,
 };
 use crate::{
-    analysis::finding::{InnerClient, Outcome, Related, Severity},
-    base::source::Span,
-    base::text::join_and,
-    base::version::VersionSet,
+    analysis::finding::{Clause, InnerClient, Outcome, Related, Severity},
+    base::{source::Span, text::join_and, version::VersionSet},
     input::document::Host,
     kafka::{KeyId, Role, Value},
-    model::effective::SetBy,
-    model::framework::{BY_WORKER, FrameworkClient},
+    model::{
+        effective::SetBy,
+        framework::{BY_WORKER, FrameworkClient},
+    },
 };
 
 /// A problem that a native rule found in a client.

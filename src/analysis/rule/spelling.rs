@@ -55,15 +55,15 @@ fn respell_for_family(rendered: &mut Rendered, cx: &ClientContext<'_>) {
         Some(document.name_of(if is_kept { name } else { cx.key_name(key)? }))
     };
     respell(rendered, spelling);
-    rendered.message =
-        rendered.message.split_inclusive(' ').map(|word| respell_word(word, &spelling)).collect();
+    rendered.message.reword(|text| respell_text(text, &spelling));
 
     // The Python clients take their values as Python literals.
     if matches!(family, Family::KafkaPython | Family::Aiokafka) {
-        let texts = rendered.advice.texts_mut().chain(rendered.fix.iter_mut().map(|fix| fix.title.to_mut()));
-        for text in texts.chain([&mut rendered.message]) {
-            *text = text.replace("=true", "=True").replace("=false", "=False").replace("=all", "=\"all\"");
-        }
+        let in_python = |text: &str| {
+            text.replace("=true", "=True").replace("=false", "=False").replace("=all", "=\"all\"")
+        };
+        reword_advice(rendered, in_python);
+        rendered.message.reword(in_python);
     }
 }
 
@@ -93,9 +93,18 @@ fn raw_key(document: &Document, key: &str) -> Option<String> {
 }
 
 fn respell(rendered: &mut Rendered, spelling: impl Fn(&str) -> Option<String>) {
-    for text in rendered.advice.texts_mut().chain(rendered.fix.iter_mut().map(|fix| fix.title.to_mut())) {
-        *text = text.split_inclusive(' ').map(|word| respell_word(word, &spelling)).collect();
+    reword_advice(rendered, |text| respell_text(text, &spelling));
+}
+
+/// Changes the words of the help and of the fix's title.
+fn reword_advice(rendered: &mut Rendered, change: impl Fn(&str) -> String) {
+    for text in rendered.advice.texts_mut().chain(rendered.fix.iter_mut().map(|fix| fix.action.to_mut())) {
+        *text = change(text);
     }
+}
+
+fn respell_text(text: &str, spelling: &impl Fn(&str) -> Option<String>) -> String {
+    text.split_inclusive(' ').map(|word| respell_word(word, spelling)).collect()
 }
 
 /// Rewrites the key at the start of `word` using `spelling`. A key without a dot must be followed by `=`,

@@ -10,6 +10,8 @@ use crate::{
 pub struct File<'a> {
     /// The index of the file among the files of the run.
     pub id: FileId,
+    /// The index of `document` among the parts of its file, or 0 for a whole file.
+    pub part: usize,
     /// The parsed file.
     pub document: &'a Document,
     /// The kind of configuration in the file, including its client roles.
@@ -24,12 +26,9 @@ impl<'a> File<'a> {
 
     /// Returns the parts of the file, or the file itself if it has none.
     pub(in crate::analysis) fn parts(&self) -> impl Iterator<Item = File<'a>> + use<'a> {
-        let Self { id, document, classification } = *self;
-        classification.zip_parts(document).map(move |(document, classification)| File {
-            id,
-            document,
-            classification,
-        })
+        let Self { id, part, document, classification } = *self;
+        let parts = classification.zip_parts(document).zip(part..);
+        parts.map(move |((document, classification), part)| File { id, part, document, classification })
     }
 }
 

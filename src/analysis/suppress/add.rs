@@ -1,6 +1,6 @@
 //! Builds the comments that suppress findings.
 
-use super::comment::{DemandsOf, is_suppression_rule, split_demand};
+use super::comment::{is_suppression_rule, split_demand};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     base::sort::{group_by_key, sorted_unique},
@@ -11,18 +11,8 @@ use crate::{
 
 /// Returns the edits that suppress `findings` in a file: a comment above each setting, and a file-level
 /// comment for findings without a line. A finding is skipped if no comment can be inserted above its line.
+/// The suppression of a requirement is limited to the demands of its finding.
 pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str) -> Vec<Edit> {
-    add_with_demands(file, document, findings, reason, &|_| Vec::new())
-}
-
-/// Returns edits like [`add`], but limits the suppression of a requirement to the demands of its finding.
-pub(crate) fn add_with_demands(
-    file: FileId,
-    document: &Document,
-    findings: &[Finding],
-    reason: &str,
-    demands_of: DemandsOf<'_>,
-) -> Vec<Edit> {
     let reason: String = reason.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
 
     // Group by the line that the comment goes above. `None` means the whole file.
@@ -34,7 +24,7 @@ pub(crate) fn add_with_demands(
         let entry = line.and_then(|line| document.entry_on(line));
         let line = entry.map(|entry| document.first_joined_line(entry.line)).or(line);
 
-        let demands = demands_of(finding);
+        let demands = finding.demands();
         if demands.is_empty() {
             by_line.push((line, (entry, finding.rule.to_owned())));
         }

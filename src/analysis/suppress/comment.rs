@@ -1,7 +1,6 @@
 //! Parses suppression directives from comments.
 
 use crate::{
-    analysis::finding::Finding,
     base::rule_id,
     base::source::{Encoding, Source, Span},
     input::document::{Comment, Document},
@@ -185,9 +184,6 @@ fn parse_directive(
     let reason = (!reason.is_empty()).then(|| reason.to_owned());
     Some(Ok(Directive { scope, rules, reason, span: comment.span }))
 }
-
-/// Looks up the guarantees and settings that the finding of a requirement is about.
-pub(super) type DemandsOf<'a> = &'a dyn Fn(&Finding) -> Vec<&'static str>;
 
 /// Splits an item of a rule list, such as `requirement-not-met:idempotent`, into its rule id and its demand.
 pub(super) fn split_demand(item: &str) -> (&str, Option<&str>) {

@@ -3,8 +3,8 @@
 use super::{
     Suppressed, SuppressedBy,
     comment::{
-        DemandsOf, Directive, DirectiveError, DirectiveScope, MalformedDirective, is_suppression_rule,
-        parse_directives, split_demand,
+        Directive, DirectiveError, DirectiveScope, MalformedDirective, is_suppression_rule, parse_directives,
+        split_demand,
     },
     index::DirectiveIndex,
 };
@@ -13,10 +13,9 @@ use crate::{
     analysis::rule::{
         CommentCheck, File, Options,
         definition::{Argument, SuppressionRule, Variant},
+        demands::{demand_named, suggest_demand},
         message::Details,
-        rule,
-        shortfall::{demand_named, suggest_demand},
-        suggest_rule,
+        rule, suggest_rule,
     },
     base::source::Span,
     base::version::VersionSet,
@@ -30,17 +29,6 @@ pub fn apply(
     clients: VersionSet,
     options: &Options,
     findings: Vec<Finding>,
-) -> (Vec<Finding>, Vec<Suppressed>) {
-    apply_with_demands(file, clients, options, findings, &|_| Vec::new())
-}
-
-/// Splits findings like [`apply`], and also applies the comments that name a requirement's demand.
-pub(crate) fn apply_with_demands(
-    file: &File<'_>,
-    clients: VersionSet,
-    options: &Options,
-    findings: Vec<Finding>,
-    demands_of: DemandsOf<'_>,
 ) -> (Vec<Finding>, Vec<Suppressed>) {
     let directives = parse_directives(file.document);
     if directives.is_empty() {
@@ -61,7 +49,7 @@ pub(crate) fn apply_with_demands(
     }
 
     let document = file.document;
-    let index = DirectiveIndex::new(document, file.id, valid, demands_of);
+    let index = DirectiveIndex::new(document, file.id, valid);
     let mut filter =
         SuppressionFilter { check, document, index, reported: Vec::new(), suppressed: Vec::new() };
     for finding in findings {
@@ -81,18 +69,7 @@ pub(crate) fn apply_with_demands(
 /// Splits a file's findings like [`apply`], without checking the suppression comments. Use this for findings
 /// that are produced after the comments have been checked.
 pub fn silence(document: &Document, file: FileId, findings: Vec<Finding>) -> (Vec<Finding>, Vec<Suppressed>) {
-    silence_with_demands(document, file, findings, &|_| Vec::new())
-}
-
-/// Splits findings like [`silence`], and also applies the comments that name a requirement's demand.
-pub(crate) fn silence_with_demands(
-    document: &Document,
-    file: FileId,
-    findings: Vec<Finding>,
-    demands_of: DemandsOf<'_>,
-) -> (Vec<Finding>, Vec<Suppressed>) {
-    let directives = parse_directives(document).into_iter().flatten().collect();
-    split(findings, DirectiveIndex::new(document, file, directives, demands_of))
+    silence_except(document, file, findings, &[])
 }
 
 /// Splits findings like [`silence`], as if the file lacked the comments at the spans `ignored`.
@@ -101,13 +78,12 @@ pub(crate) fn silence_except(
     file: FileId,
     findings: Vec<Finding>,
     ignored: &[Span],
-    demands_of: DemandsOf<'_>,
 ) -> (Vec<Finding>, Vec<Suppressed>) {
     let directives = parse_directives(document)
         .into_iter()
         .flatten()
         .filter(|directive| !ignored.contains(&directive.span));
-    split(findings, DirectiveIndex::new(document, file, directives.collect(), demands_of))
+    split(findings, DirectiveIndex::new(document, file, directives.collect()))
 }
 
 fn split(findings: Vec<Finding>, mut index: DirectiveIndex<'_>) -> (Vec<Finding>, Vec<Suppressed>) {

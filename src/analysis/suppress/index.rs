@@ -2,13 +2,13 @@
 
 use std::collections::HashMap;
 
-use super::comment::{DemandsOf, Directive, DirectiveScope, is_suppression_rule, split_demand};
+use super::comment::{Directive, DirectiveScope, is_suppression_rule, split_demand};
 use crate::{
     analysis::finding::{FileId, Finding},
     analysis::rule::{
+        demands::demand_named,
         former_ids::{FormerId, current_and_former_ids},
         rule,
-        shortfall::demand_named,
     },
     input::document::Document,
 };
@@ -19,7 +19,6 @@ use crate::{
 pub(super) struct DirectiveIndex<'a> {
     document: &'a Document,
     file: FileId,
-    demands_of: DemandsOf<'a>,
     /// The directives in source order.
     pub(super) directives: Vec<Directive>,
     by_rule: HashMap<SuppressionKey, SuppressionState>,
@@ -38,13 +37,8 @@ struct SuppressionState {
 }
 
 impl<'a> DirectiveIndex<'a> {
-    pub(super) fn new(
-        document: &'a Document,
-        file: FileId,
-        directives: Vec<Directive>,
-        demands_of: DemandsOf<'a>,
-    ) -> Self {
-        let mut index = Self { document, file, demands_of, directives, by_rule: HashMap::new() };
+    pub(super) fn new(document: &'a Document, file: FileId, directives: Vec<Directive>) -> Self {
+        let mut index = Self { document, file, directives, by_rule: HashMap::new() };
         for (first, directive) in index.directives.iter().enumerate() {
             let keys = directive.rules.iter().filter_map(|(_, name)| index.key_for(directive.scope, name));
             let keys: Vec<SuppressionKey> = keys.collect();
@@ -59,7 +53,7 @@ impl<'a> DirectiveIndex<'a> {
     /// all matches as used. A finding about several demands is suppressed only if each of them is.
     pub(super) fn match_finding(&mut self, finding: &Finding) -> Option<&Directive> {
         let first = self.match_demand(finding, None).or_else(|| {
-            let demands = (self.demands_of)(finding).into_iter();
+            let demands = finding.demands().iter().copied();
             // The minimum is `None` if any demand has no directive.
             demands.map(|demand| self.match_demand(finding, demand_named(demand))).min().flatten()
         });

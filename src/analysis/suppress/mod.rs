@@ -16,10 +16,10 @@ mod filter;
 mod index;
 
 pub use self::add::add;
-pub(crate) use self::add::{add_with_demands, describe_comment};
+pub(crate) use self::add::describe_comment;
 pub(crate) use self::comment::{all_comments, lines_with_gap_exception, loss_comments, placeholder_comments};
+pub(crate) use self::filter::silence_except;
 pub use self::filter::{apply, silence};
-pub(crate) use self::filter::{apply_with_demands, silence_except, silence_with_demands};
 use crate::analysis::finding::Finding;
 
 /// The reason in a generated comment, unless the user gives one.

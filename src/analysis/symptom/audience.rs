@@ -7,9 +7,11 @@ use std::collections::BTreeSet;
 
 use super::catalog::Symptom;
 use crate::{
-    analysis::rule::{RemainingStep, Rule, step_to_commit},
-    base::sort::sorted_unique,
-    base::text::to_sentence,
+    analysis::{
+        finding::RemainingStep,
+        rule::{Rule, step_to_commit},
+    },
+    base::{sort::sorted_unique, text::to_sentence},
     input::{client::Effect, document::Host},
     kafka::{Role, Value, key},
     model::resolve::ResolvedClient,

@@ -51,7 +51,7 @@ pub(super) fn how_to_accept(
     }
 
     // The help asks to edit that comment. The command would add a second one.
-    if blocking.iter().any(|finding| run.report.advice(finding).void_comment.is_some()) {
+    if blocking.iter().any(|finding| finding.advice.void_comment.is_some()) {
         return Vec::new();
     }
 

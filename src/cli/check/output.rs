@@ -238,9 +238,8 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a RunDetails, report: &'a 
             || stops_client(finding)
     };
 
-    let fails_requirement = |finding: &Finding| {
-        Rule::reports_requirement(finding.rule) && run.report.shortfall(finding).is_some()
-    };
+    let fails_requirement =
+        |finding: &Finding| Rule::reports_requirement(finding.rule) && finding.shortfall.as_deref().is_some();
     let release = args.reading.release.client.as_ref().map(|spec| format!(" --client {}", shell_word(spec)));
 
     RunVerdict {

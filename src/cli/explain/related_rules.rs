@@ -105,6 +105,7 @@ fn example_reports_key(rule: &'static Rule, example: &RuleExample, key: &str) ->
         .collect();
     let files = read.iter().enumerate().map(|(index, (document, classification))| File {
         id: FileId(index),
+        part: 0,
         document,
         classification,
     });

@@ -12,7 +12,7 @@ use super::{
     compare::{
         baseline::Coverage,
         diff_base,
-        newly_failing::BaselineStep,
+        newly_failing::{BaselineStep, baseline_step},
         review::{Comparison, review},
     },
     edit::suppressions,
@@ -241,7 +241,7 @@ impl Check {
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> (Run, RunDetails) {
-        let baseline_step = comparison.uncovered.baseline_step(&self.baselines, &request.lookup, &pass.run);
+        let baseline_step = baseline_step(&self.baselines, &request.lookup, &pass.run);
         let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
 
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);

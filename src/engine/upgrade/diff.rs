@@ -170,7 +170,7 @@ impl Side {
 
 impl SideFile {
     fn as_rule_file(&self) -> File<'_> {
-        File { id: self.id, document: &self.document, classification: &self.classification }
+        File { id: self.id, part: 0, document: &self.document, classification: &self.classification }
     }
 }
 

@@ -163,7 +163,7 @@ fn ignored_or_deprecated_keys<'a>(
     let client_part =
         file.classification.zip_parts(file.document).find(|(part, _)| std::ptr::eq(*part, client.document));
     let (document, classification) = client_part.unwrap_or((file.document, file.classification));
-    let findings = check(&File { id: file.id, document, classification }, path.releases(), &options);
+    let findings = check(&File { id: file.id, part: 0, document, classification }, path.releases(), &options);
 
     let is_new =
         |finding: &&Finding| finding.clients.contains(to.version) && !finding.clients.contains(from.version);
@@ -175,7 +175,13 @@ fn ignored_or_deprecated_keys<'a>(
         let entries = keys.filter_map(|key| to.setting(*key)?.entry());
         let status = rule.and_then(reported_status);
         let change = |entry| {
-            Some(KeyChange { entry, fate: status?, since, because: finding.message.clone(), is_idle: false })
+            Some(KeyChange {
+                entry,
+                fate: status?,
+                since,
+                because: finding.message.to_string(),
+                is_idle: false,
+            })
         };
         entries.filter_map(change).collect::<Vec<_>>()
     });

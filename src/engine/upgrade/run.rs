@@ -304,7 +304,7 @@ impl LoadedUpgrade {
         let Some(first) = clients.first() else { return Vec::new() };
         let UpgradeFile { task, classification, from, to } = &self.files[first.file.0];
         let document = &self.report.files[first.file.0].document;
-        let file = File { id: first.file, document, classification };
+        let file = File { id: first.file, part: 0, document, classification };
         let findings = self.context.findings_by_client(task, &file, [*from, *to].into_iter().collect());
         let subjects = self.peers.for_file(document);
         let peers: Vec<ClientRef<'_>> =
@@ -407,7 +407,7 @@ impl LoadedUpgrade {
     #[cfg(feature = "system")]
     pub(crate) fn may_edit(&self, id: FileId, clients: &[ClientUpgrade<'_>]) -> bool {
         let UpgradeFile { task, classification, to, .. } = &self.files[id.0];
-        let file = File { id, document: &self.report.file(id).document, classification };
+        let file = File { id, part: 0, document: &self.report.file(id).document, classification };
         let editable = self.context.editable_parts(task, &file, VersionSet::one(*to));
         let mut edited =
             clients.iter().filter(|client| !client.pins.lines.is_empty() || !client.adopt.is_empty());

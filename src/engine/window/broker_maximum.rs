@@ -6,18 +6,16 @@ use std::{
     path::PathBuf,
 };
 
-use super::{
-    pipeline::LocatedPipeline, rejection::WindowViolation, sizer::Sizer, transactional::participants,
-};
+use super::{pipeline::LocatedPipeline, rejection::WindowFinding, sizer::Sizer, transactional::participants};
 use crate::{
-    analysis::rule::{Clause, DowngradeReason, Options, Violation, check_each_client, rule},
+    analysis::{
+        finding::{Clause, ClientId, Finding},
+        rule::{DowngradeReason, Options, check_each_client, rule},
+    },
     base::rule_id,
     engine::lint::{
         Context,
-        load::{
-            inventory::Inventory,
-            loaded::{ClientId, LoadedFile},
-        },
+        load::{inventory::Inventory, loaded::LoadedFile},
         rules::{deployed::DeployedClients, only_broker::sets_transaction_limit},
     },
     input::{client::ExactlyOnceSink, document::Document},
@@ -34,7 +32,7 @@ pub(super) fn check(
     inventory: &Inventory,
     context: &Context,
     skipped: &HashSet<ClientId>,
-) -> Vec<(Vec<ClientId>, Vec<WindowViolation>)> {
+) -> Vec<(Vec<ClientId>, Vec<WindowFinding>)> {
     // Finding the broker takes a search of the project, which most runs do not need.
     let paths = paths_to_check(inventory, sizer);
     if paths.is_empty() {
@@ -63,16 +61,15 @@ pub(super) fn check(
         let file = &inventory.files[client.id.file];
         let rules = rule(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM).into_iter().collect();
         let target = context.target(&file.task, &file.client(client.id), client.listed.releases);
-        let violations = check_each_client(&target, &Options { facts, rules, ..context.options(&file.task) });
+        let findings = check_each_client(&target, &Options { facts, rules, ..context.options(&file.task) });
 
         let clients = [vec![client.id], client.merged].concat();
-        let violations = violations.into_iter().map(|violation| WindowViolation {
+        let findings = findings.into_iter().map(|finding| WindowFinding {
             clients: clients.clone(),
-            violation: with_assumed_broker(violation, client.id, &maximum.origin),
-            problems: BTreeSet::new(),
+            finding: with_assumed_broker(finding, client.id, &maximum.origin),
             only_cause: None,
         });
-        results.push((clients.clone(), violations.collect()));
+        results.push((clients.clone(), findings.collect()));
     }
     results
 }
@@ -101,11 +98,11 @@ fn sets_timeout(client: &Document) -> bool {
         || keys.any(|key| matches!(window_key(key), Some((_, Some(InputName::Timeout)))))
 }
 
-/// Downgrades a violation and names the broker at `origin`, because the producer may use another one.
-fn with_assumed_broker(mut violation: Violation, client: ClientId, origin: &str) -> Violation {
-    violation.downgrade(DowngradeReason::OtherBrokers);
-    violation.client = client.part;
-    violation.finding.message = format!("{} (assuming the broker in {origin})", violation.finding.message);
-    violation.advise(Clause::Note("name the producer's broker with --broker".into()));
-    violation
+/// Downgrades a finding and names the broker at `origin`, because the producer may use another one.
+fn with_assumed_broker(mut finding: Finding, client: ClientId, origin: &str) -> Finding {
+    finding.downgrade(DowngradeReason::OtherBrokers);
+    finding.client = client;
+    finding.message.remark(format!("assuming the broker in {origin}"));
+    finding.advise(Clause::Note("name the producer's broker with --broker".into()));
+    finding
 }

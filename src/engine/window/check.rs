@@ -15,7 +15,7 @@ use super::{
     participant::Participant,
     pipeline::LocatedPipeline,
     plan::Planner,
-    rejection::{SavedClient, WindowViolation},
+    rejection::{SavedClient, WindowFinding},
     reload::EditedFiles,
     saved::SavedWindows,
     select::{SelectedWindow, Selection, SizedClient, select},
@@ -23,11 +23,14 @@ use super::{
     verdict::WindowStatus,
 };
 use crate::{
-    analysis::rule::{Rule, definition::FileRule},
+    analysis::{
+        finding::ClientId,
+        rule::{Rule, definition::FileRule},
+    },
     base::text::join_and,
     engine::lint::{
         Context, Error, NoNotices,
-        load::{inventory::Inventory, loaded::ClientId},
+        load::inventory::Inventory,
         request::{
             file_request::FileRequest,
             files::{Input, named_input},
@@ -47,7 +50,7 @@ const WINDOW_RULES: [FileRule; 2] =
 /// The results of the saved windows in one pass. File ids are indices into the inventory.
 #[derive(Default)]
 pub(crate) struct WindowResults {
-    pub(crate) violations: Vec<WindowViolation>,
+    pub(crate) findings: Vec<WindowFinding>,
     /// The clients whose window could not be checked.
     pub(crate) gaps: Vec<(ClientId, Gap)>,
     pub(crate) fits: WindowFits,
@@ -93,9 +96,9 @@ impl SavedWindows {
 
         // This comes second, because it skips the clients whose saved window has a maximum.
         let against_broker = broker_maximum::check(&mut sizer, inventory, context, &results.with_broker_max);
-        for (clients, violations) in against_broker {
+        for (clients, findings) in against_broker {
             results.with_broker_max.extend(clients);
-            results.violations.extend(violations);
+            results.findings.extend(findings);
         }
         results
     }
@@ -152,15 +155,13 @@ impl SavedWindows {
         let windows = checked.iter().map(|saved| &saved.window);
         let cut_short: Vec<_> = windows.filter(|window| window.gives_up_sooner()).collect();
         let limits = limit_edits::find(sizer, &cut_short, &[], &EditedFiles::new()).unwrap_or_default();
-        results
-            .violations
-            .extend(checked.iter().filter_map(|saved| saved.reached_limits(&limits, inventory)));
+        results.findings.extend(checked.iter().filter_map(|saved| saved.reached_limits(&limits, inventory)));
 
         // Rejections come last, because the fix for one window must not break another.
         checked.sort_by_cached_key(|saved| Planner::edit_order(&saved.window));
         let windows: Vec<_> = checked.iter().map(|saved| &saved.window).collect();
         let planner = Planner::new(sizer, &windows, &[]);
-        results.violations.extend(checked.iter().filter_map(|saved| saved.rejection(&planner, inventory)));
+        results.findings.extend(checked.iter().filter_map(|saved| saved.rejection(&planner, inventory)));
         results
     }
 }
@@ -224,7 +225,7 @@ impl WindowResults {
                 let names = missing.iter().map(|input| format!("`{}`", Driver::name_for(driver, *input)));
                 let keys = join_and(&names.collect::<Vec<_>>());
 
-                self.violations.extend(proved.map(|problem| saved.proved_problem(problem, &keys, inventory)));
+                self.findings.extend(proved.map(|problem| saved.proved_problem(problem, &keys, inventory)));
                 Fit::UnknownInput(format!("neither the files nor [pipeline.transaction] give a known {keys}"))
             }
         }

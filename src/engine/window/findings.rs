@@ -93,7 +93,7 @@ pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
         let document = reader::read(Source::new("", text.into_bytes()));
         let classification = classify_as(&document, role, "");
         check(
-            &File { id: FileId(0), document: &document, classification: &classification },
+            &File { id: FileId(0), part: 0, document: &document, classification: &classification },
             // The brokers' limits are the same for every family.
             VersionSet::one(if client.family() == Family::Java { client } else { Version::NEWEST }),
             &options,
@@ -140,8 +140,8 @@ fn finding_to_note(finding: &Finding, redact: impl Fn(&str) -> String) -> Note {
     Note {
         severity: finding.severity,
         rule: Some(finding.rule),
-        help: finding.help.as_deref().map(&redact),
-        ..Note::info(redact(&finding.message))
+        help: finding.help().as_deref().map(&redact),
+        ..Note::info(redact(&finding.message.to_string()))
     }
 }
 

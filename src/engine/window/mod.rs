@@ -65,7 +65,7 @@ pub(crate) use {
     loaded_files::is_merely_a_layer,
     pipeline::LocatedPipeline,
     query::Query,
-    rejection::WindowViolation,
+    rejection::WindowFinding,
     saved::SavedWindows,
     select::{Selected, SelectedWindow, Selection, SizedClient, select},
     sizer::Sizer,

@@ -1,6 +1,6 @@
 //! Builds the findings for a saved window: a timeout that does not fit, and a pause that reaches the client's limits.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::{
     limit_edits::{LimitPlan, LimitRefusal},
@@ -15,18 +15,17 @@ use super::{
     verdict::CheckedWindow,
 };
 use crate::{
-    analysis::rule::Clause,
     analysis::{
-        finding::{Edit, FileId, Finding, Severity},
+        finding::{Clause, ClientId, Edit, FileId, Finding, Severity},
         rule::{
-            DowngradeReason, Violation,
+            DowngradeReason,
             definition::{Argument, FileRule},
             engine_finding,
             message::Details,
         },
     },
     base::{sort::unique_in_order, source::Span, text::join_and, version::VersionSet},
-    engine::lint::load::{inventory::Inventory, loaded::ClientId},
+    engine::lint::load::inventory::Inventory,
     input::{client::ExactlyOnceSink, document::Entry},
     kafka::{DeliveryGuarantee, Role, key},
     txn_window::{advice::Solution, answer::Answer, pause::PauseLimit},
@@ -34,12 +33,10 @@ use crate::{
 
 const DOES_NOT_FIT: FileRule = FileRule::TransactionTimeoutDoesNotFit;
 
-pub(crate) struct WindowViolation {
+pub(crate) struct WindowFinding {
     /// The producer, once for each of its declared environments that have this window.
     pub(crate) clients: Vec<ClientId>,
-    pub(crate) violation: Violation,
-    /// The names of the reasons why the timeout does not fit.
-    pub(crate) problems: BTreeSet<String>,
+    pub(crate) finding: Finding,
     /// The rule and the file of an error that is the only reason, so that its own finding says all.
     pub(crate) only_cause: Option<(&'static str, FileId)>,
 }
@@ -54,7 +51,7 @@ pub(super) struct SavedClient<'a> {
 
 impl SavedClient<'_> {
     /// Reports a timeout that does not fit.
-    pub(super) fn rejection(&self, planner: &Planner<'_>, inventory: &Inventory) -> Option<WindowViolation> {
+    pub(super) fn rejection(&self, planner: &Planner<'_>, inventory: &Inventory) -> Option<WindowFinding> {
         let rejected = self.window.solved().filter(|(_, solution)| !solution.accepts_timeout());
         let (query, solution) = rejected.clone().next_back()?;
 
@@ -62,15 +59,15 @@ impl SavedClient<'_> {
         let outcome = planner.fix_for(&self.window).ok();
         let details = self.rejection_details(solution, outcome.as_ref(), inventory);
         let releases = rejected.clone().map(|(query, _)| query.request.client).collect();
-        let mut result = self.violation(DOES_NOT_FIT, query, releases, &details, inventory);
+        let mut result = self.finding(DOES_NOT_FIT, query, releases, &details, inventory);
 
         let problems = rejected.flat_map(|(_, solution)| Misfit::all(solution));
-        result.problems = problems.map(|misfit| misfit.name.to_owned()).collect();
-        if result.problems.iter().all(|name| name == Misfit::WILL_NOT_WORK) {
+        result.finding.reach.causes.problems = problems.map(|misfit| misfit.name.to_owned()).collect();
+        if result.finding.reach.causes.problems.iter().all(|name| name == Misfit::WILL_NOT_WORK) {
             result.only_cause = first_error(solution.answer(), inventory);
         }
 
-        self.add_caveats(&mut result.violation, solution.answer(), outcome.as_ref());
+        self.add_caveats(&mut result.finding, solution.answer(), outcome.as_ref());
         Some(result)
     }
 
@@ -118,25 +115,27 @@ impl SavedClient<'_> {
     }
 
     /// Adds what the new timeout does not solve, and what it risks. A risk makes the fix unsafe.
-    fn add_caveats(&self, violation: &mut Violation, answer: &Answer, outcome: Option<&FoundEdit>) {
+    fn add_caveats(&self, finding: &mut Finding, answer: &Answer, outcome: Option<&FoundEdit>) {
         // If no timeout fits, the fix only writes the best available one.
-        if let Some(remedy) = answer.mends.first() {
+        if let Some(remedy) = answer.mends.first()
+            && let Some(fix) = &mut finding.fix
+        {
             let change = remedy.change(&answer.inputs, answer.driver);
             let step = Clause::Note(format!("{change}, because {}", answer.describe_shortage()));
-            violation.advice.add_after_edit(step, &mut violation.finding);
+            fix.steps.push(step);
         }
 
         let Some(outcome) = outcome else { return };
         if let FoundEdit::Refused(EditRefusal::Obstacle(Obstacle::Replaced(reason))) = outcome {
-            violation.advise(Clause::Note(reason.clone()));
+            finding.advise(Clause::Note(reason.clone()));
         }
 
         let risks = risks_of(&self.window, outcome);
         if !risks.is_empty() {
-            if let Some(fix) = &mut violation.finding.fix {
+            if let Some(fix) = &mut finding.fix {
                 fix.safe = false;
             }
-            violation.advise(Clause::Caution(format!("but {}", Risk::describe(&risks))));
+            finding.advise(Clause::Caution(format!("but {}", Risk::describe(&risks))));
         }
     }
 
@@ -146,7 +145,7 @@ impl SavedClient<'_> {
         problem: ProvedProblem,
         missing: &str,
         inventory: &Inventory,
-    ) -> WindowViolation {
+    ) -> WindowFinding {
         let query = self.window.newest();
         let timeout = match TimeoutBounds::of(query).current {
             Some(current) => format!("the timeout of {current}"),
@@ -160,12 +159,13 @@ impl SavedClient<'_> {
             (Argument::Accepted, "even without its missing inputs".into()),
         ]);
 
-        let result = self.violation(DOES_NOT_FIT, query, self.client.listed.releases, &details, inventory);
-        WindowViolation { problems: [problem.baseline_name().into()].into(), ..result }
+        let mut result = self.finding(DOES_NOT_FIT, query, self.client.listed.releases, &details, inventory);
+        result.finding.reach.causes.problems = [problem.baseline_name().into()].into();
+        result
     }
 
     /// Reports a saved pause that reaches the client's own limits, as they are on the newest such release.
-    pub(super) fn reached_limits(&self, plan: &LimitPlan, inventory: &Inventory) -> Option<WindowViolation> {
+    pub(super) fn reached_limits(&self, plan: &LimitPlan, inventory: &Inventory) -> Option<WindowFinding> {
         // If a limit is known, the finding is only about the known ones.
         let is_known = self.window.gives_up_sooner();
         let reached = self
@@ -197,11 +197,11 @@ impl SavedClient<'_> {
 
         let releases = reached.map(|(query, ..)| query.request.client).collect();
         let mut result =
-            self.violation(FileRule::PauseReachesClientLimit, query, releases, &details, inventory);
-        result.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
-        result.violation.finding.keys = result.problems.iter().cloned().collect();
+            self.finding(FileRule::PauseReachesClientLimit, query, releases, &details, inventory);
+        result.finding.reach.causes.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
+        result.finding.keys = result.finding.reach.causes.problems.iter().cloned().collect();
         if !is_known {
-            result.violation.downgrade(DowngradeReason::UncertainLimit);
+            result.finding.downgrade(DowngradeReason::UncertainLimit);
         }
         Some(result)
     }
@@ -211,14 +211,14 @@ impl SavedClient<'_> {
         Details::new([(Argument::Fault, fault), (Argument::Owner, config), (Argument::Remedy, remedy)])
     }
 
-    fn violation(
+    fn finding(
         &self,
         rule: FileRule,
         query: &Query,
         releases: VersionSet,
         details: &Details,
         inventory: &Inventory,
-    ) -> WindowViolation {
+    ) -> WindowFinding {
         let Self { client, id, .. } = *self;
         let (file, span) = match place(client, query, inventory) {
             Some((file, span)) => (file, Some(span)),
@@ -226,19 +226,15 @@ impl SavedClient<'_> {
         };
 
         let finding = Finding {
+            client: id,
+            evidence: client.listed.evidence,
             keys: vec![query.request.timeout_key.unwrap_or(key::TRANSACTION_TIMEOUT_MS.name()).into()],
             roles: query.owner().map(|owner| owner.role).into_iter().collect(),
             clients: releases,
             ..engine_finding(rule, FileId(file), span, details)
         };
-        let violation = Violation { client: id.part, ..Violation::new(finding, client.listed.evidence) };
 
-        WindowViolation {
-            clients: [vec![id], client.merged.clone()].concat(),
-            violation,
-            problems: BTreeSet::new(),
-            only_cause: None,
-        }
+        WindowFinding { clients: [vec![id], client.merged.clone()].concat(), finding, only_cause: None }
     }
 }
 

@@ -16,11 +16,11 @@ use super::{
     verdict::CheckedWindow,
 };
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::{finding::ClientId, rows::ListedClient},
     base::{sort::sorted_unique, text::join_and},
     engine::lint::{
         Error, NoNotices,
-        load::{loaded::ClientId, moved_files::MissingFile},
+        load::moved_files::MissingFile,
         rules::deployed::{DeployedClient, DeployedClients},
     },
     input::client::EvidenceLevel,

@@ -34,7 +34,7 @@ pub(super) fn write(report: &Report, style: TextStyle, out: &mut dyn Write) -> i
             " {color}{}[{}]{color:#} {}",
             finding.severity.name(),
             finding.rule,
-            secrets.file(finding.file).clean(&finding.message)
+            secrets.file(finding.file).clean(&finding.message.to_string())
         )?;
         writeln!(out, "{}", scope_suffix(finding, file))?;
     }

@@ -98,11 +98,11 @@ impl<'a> DisplayFinding<'a> {
             path: source_path(report, file.source()),
             start: finding.span.map(|span| file.source().position(span.start)),
             end: finding.span.map(|span| file.source().position(span.end)),
-            message: clean(&finding.message) + &scope_suffix(finding, file),
-            help: finding.help.as_deref().map(clean),
+            message: clean(&finding.message.to_string()) + &scope_suffix(finding, file),
+            help: finding.help().as_deref().map(clean),
             keys: finding.keys.iter().map(|key| clean(key)).collect(),
             related,
-            fix: fix.map(|fix| DisplayFix { title: clean(&fix.title), fix }),
+            fix: fix.map(|fix| DisplayFix { title: clean(&fix.title()), fix }),
         }
     }
 
@@ -128,7 +128,7 @@ pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
     let written_key = finding.span.and(finding.keys.first());
     let key = written_key.and_then(|key| KeyId::named(key));
     let names_role = |role: Role| {
-        finding.message.contains(role.name())
+        finding.message.to_string().contains(role.name())
             || written_key.is_some_and(|key| key.to_lowercase().contains(role.name()))
     };
     let mentions_role = matches!(finding.roles[..], [role] if names_role(role));

@@ -67,5 +67,5 @@ impl<'a> GroupedInfos<'a> {
 
 /// Whether a finding is purely informational and requires no action.
 fn is_informational(finding: &Finding) -> bool {
-    (finding.severity, finding.outcome) == (Severity::Info, Outcome::Hygiene) && finding.help.is_none()
+    (finding.severity, finding.outcome) == (Severity::Info, Outcome::Hygiene) && finding.help().is_none()
 }

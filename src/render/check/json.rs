@@ -80,7 +80,7 @@ impl SuppressedJson {
             rule: finding.rule,
             path: report.file(finding.file).source().name().into(),
             line: report.position(finding).map(|position| position.line),
-            message: secrets.scrub(&finding.message).into_owned(),
+            message: secrets.scrub(&finding.message.to_string()).into_owned(),
             by: if *by == SuppressedBy::Comment { "comment" } else { "baseline" },
             reason: reason.as_deref().map(|reason| secrets.scrub(reason).into_owned()),
         }
@@ -169,9 +169,9 @@ pub struct FindingJson<'a> {
     /// The affected releases, oldest first.
     clients: Vec<String>,
     /// A one-line description of the problem.
-    message: Cow<'a, str>,
+    message: String,
     /// How to fix the problem.
-    help: Option<Cow<'a, str>>,
+    help: Option<String>,
     /// The URL of the rule's documentation.
     url: Option<String>,
     /// Related locations.
@@ -224,7 +224,7 @@ struct FixJson<'a> {
     /// Whether the fix leaves the client's other behaviour unchanged.
     safe: bool,
     /// A description of the fix.
-    title: Cow<'a, str>,
+    title: String,
     /// The edits.
     edits: Vec<EditJson<'a>>,
 }
@@ -282,7 +282,7 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
     });
 
     let findings = report.findings.iter().map(|finding| {
-        let evidence = report.evidence(finding);
+        let evidence = finding.evidence;
         FindingJson {
             evidence: Some(evidence.name()),
             evidence_because: evidence.reason(),
@@ -362,8 +362,8 @@ pub(crate) fn finding_to_json<'a>(
         profile: document.profile(finding.span),
         family: finding.clients.family().name(),
         clients: release_names(finding.clients),
-        message: hidden.scrub(&finding.message),
-        help: finding.help.as_deref().map(|help| hidden.scrub(help)),
+        message: hidden.scrub(&finding.message.to_string()).into_owned(),
+        help: finding.help().as_deref().map(|help| hidden.scrub(help).into_owned()),
         url: rule_url(finding.rule),
         related: related.collect(),
         fix: shown_fix.map(|fix| fix_to_json(report, fix, hidden)),
@@ -373,7 +373,7 @@ pub(crate) fn finding_to_json<'a>(
 fn fix_to_json<'a>(report: &'a Report, fix: &'a Fix, secrets: &Secrets) -> FixJson<'a> {
     FixJson {
         safe: fix.safe,
-        title: secrets.scrub(&fix.title),
+        title: secrets.scrub(&fix.title()).into_owned(),
         edits: fix
             .edits
             .iter()

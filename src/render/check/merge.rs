@@ -1,17 +1,16 @@
 //! Merges the findings about one mistake for the human-readable formats. A rule, a requirement and a lost guarantee
 //! may all report the same mistake.
 
-use std::{collections::HashMap, sync::Arc};
+use std::collections::HashMap;
 
 use crate::{
-    analysis::suppress::describe_comment,
     analysis::{
-        finding::{Edit, Finding, Outcome},
-        report::{Report, ReportedFile},
-        rule::{
-            Advice, Clause, intended_key,
-            shortfall::{Shortfall, UnmetRequirement},
+        finding::{
+            Advice, Clause, Edit, Finding, Fix, Message, Outcome, Qualifier, Shortfall, UnmetRequirement,
         },
+        report::Report,
+        rule::intended_key,
+        suppress::describe_comment,
     },
     base::{
         rule_id,
@@ -20,7 +19,6 @@ use crate::{
         text::{join_and, pluralize},
     },
     input::client::{EvidenceLevel, Inference},
-    input::document::describe_environments,
     kafka::{DeliveryGuarantee, DeliveryUse, key},
     model::resolve::FAILS_TO_START,
 };
@@ -48,22 +46,7 @@ pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
 
 /// Returns a copy of the report that has other findings.
 pub(super) fn copy_with(report: &Report, findings: Vec<Finding>) -> Report {
-    let copy = |file: &ReportedFile| ReportedFile {
-        document: Arc::clone(&file.document),
-        roles: file.roles.clone(),
-        role_because: file.role_because.clone(),
-        client_because: Arc::clone(&file.client_because),
-        ..*file
-    };
-
-    let mut merged = Report {
-        files: report.files.iter().map(copy).collect(),
-        findings,
-        suppressed: report.suppressed.clone(),
-        not_checked: report.not_checked.clone(),
-        here: report.here.clone(),
-        links: report.links.clone(),
-    };
+    let mut merged = Report { findings, ..report.clone() };
     merged.sort();
     merged
 }
@@ -107,7 +90,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
     for (index, finding) in findings.iter().enumerate() {
         let prevents_start = finding.outcome == Outcome::RefusesToStart;
         if prevents_start {
-            stopped_by.extend(report.declared_clients(finding).into_iter().map(|client| (client, index)));
+            stopped_by.extend(finding.reach.declared().iter().map(|client| (client, index)));
         }
         let is_conflict = prevents_start && !finding.related.is_empty();
         if finding.rule == rule_id::BROKEN_SYNTAX || is_conflict {
@@ -120,19 +103,19 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
     let mut by_line = HashMap::<_, Vec<Mistake<'_>>>::new();
     let mut rule_findings = Vec::new();
     for (index, finding) in findings.iter().copied().enumerate() {
-        let Some(shortfall) = report.shortfall(finding) else {
+        let Some(shortfall) = finding.shortfall.as_deref() else {
             rule_findings.push((index, finding));
             continue;
         };
 
         let mut in_file = failures.get(&finding.file).into_iter().flatten().copied();
         let elsewhere = || {
-            let clients = is_of_stopped_clients(&shortfall).then(|| report.declared_clients(finding))?;
+            let clients = is_of_stopped_clients(shortfall).then(|| finding.reach.declared())?;
             // `None` sorts first, so each client must have its failure reported.
             clients.into_iter().map(|client| stopped_by.get(client).copied()).min()?
         };
         if let Some(at) =
-            in_file.find(|at| follows_from(findings[*at], finding, &shortfall)).or_else(elsewhere)
+            in_file.find(|at| follows_from(findings[*at], finding, shortfall)).or_else(elsewhere)
         {
             let mistake = by_failure.entry(at).or_insert_with(|| Mistake {
                 indices: vec![at],
@@ -150,7 +133,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
         let is_file_wide = is_missing && report.file(finding.file).document.parts().is_empty();
         let line = if is_file_wide { (finding.file, None) } else { line_of(finding) };
         let mistakes = by_line.entry(line).or_default();
-        let at = mistakes.iter().position(|mistake| mistake.shares_cause(finding, &shortfall));
+        let at = mistakes.iter().position(|mistake| mistake.shares_cause(finding, shortfall));
         let at = at.unwrap_or(mistakes.len());
         mistakes.resize_with(mistakes.len().max(at + 1), Mistake::default);
         mistakes[at].indices.push(index);
@@ -163,7 +146,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
     // Add each finding of an ordinary rule to the first mistake that it explains.
     for (index, finding) in rule_findings.into_iter().filter(|(index, _)| !by_failure.contains_key(index)) {
         // A weak override leaves its guarantees only in doubt, but it is the same mistake.
-        let is_of_override = report.evidence(finding) == EvidenceLevel::Inferred(Inference::Override);
+        let is_of_override = finding.evidence == EvidenceLevel::Inferred(Inference::Override);
         let explains = |mistake: &&mut Mistake<'_>| {
             mistake.is_explained_by(finding)
                 || (is_of_override && overlap(mistake.shortfalls[0].0.span, finding.span))
@@ -188,7 +171,7 @@ struct Mistake<'a> {
     /// The positions of all its findings in the report.
     indices: Vec<usize>,
     /// The findings about requirements and lost guarantees. There is at least one.
-    shortfalls: Vec<(&'a Finding, Arc<Shortfall>)>,
+    shortfalls: Vec<(&'a Finding, &'a Shortfall)>,
     /// The findings of ordinary rules.
     rules: Vec<&'a Finding>,
 }
@@ -218,7 +201,7 @@ impl Mistake<'_> {
         let is_compatible = |new: &UnmetRequirement| {
             self.requirements().all(|(other, unmet)| {
                 // No edit that provides one guarantee removes another.
-                let edits_agree = other.help == finding.help
+                let edits_agree = other.help() == finding.help()
                     || (demands_guarantee(&unmet.demands) && demands_guarantee(&new.demands));
                 edits_agree && (other.clients, &other.inner) == (finding.clients, &finding.inner)
             })
@@ -284,19 +267,21 @@ impl Mistake<'_> {
         let mut merged = Finding {
             rule: worst.rule,
             severity: worst.severity,
-            message: self.message(first, report),
+            message: Message::from(self.message(first).as_str()),
+            shortfall: None,
             ..main.clone()
         };
         let other_rules =
             sorted_unique(findings.iter().map(|finding| finding.rule).filter(|id| *id != worst.rule));
         if !other_rules.is_empty() {
-            merged.message = format!("{} (also {})", merged.message, other_rules.join(", "));
+            merged.message.remark(format!("also {}", other_rules.join(", ")));
         }
 
         if let Some(rule) =
             self.rules.iter().find(|rule| rule.span == merged.span && self.suits_label_of(rule))
         {
             merged.label.clone_from(&rule.label);
+            merged.lacks_first_key = false;
         }
         for related in findings.iter().flat_map(|finding| &finding.related) {
             let is_main_place = (merged.file, merged.span) == (related.file, Some(related.span));
@@ -310,10 +295,10 @@ impl Mistake<'_> {
             }
         }
 
-        let (mut advice, fixing) = self.choose_edit(main, report);
+        let (mut advice, fixing) = self.choose_edit(main);
         merged.fix.clone_from(&fixing.fix);
         for rule in &self.rules {
-            advice.add_cautions_of(report.advice(rule), merged.fix.is_some());
+            advice.add_cautions_of(rule.advice.clone(), merged.fix.is_some());
         }
         if self.plain_finding_of_release().is_some() {
             let note = self.shortfalls.iter().find_map(|(_, facts)| facts.release_note.clone());
@@ -328,8 +313,8 @@ impl Mistake<'_> {
             let takes_comment = can_start && report.file(merged.file).allows_comments;
             advice.exception = takes_comment.then(|| self.describe_exception(&merged, report));
         }
-        advice.void_comment = findings.iter().find_map(|finding| report.advice(finding).void_comment);
-        advice.write_to(&mut merged);
+        advice.void_comment = findings.iter().find_map(|finding| finding.advice.void_comment);
+        merged.advice = advice;
         merged
     }
 
@@ -359,15 +344,15 @@ impl Mistake<'_> {
 
     /// Returns the advice for the mistake, and the finding whose fix goes with it. A requirement's remedy is preferred,
     /// and then a rule's edit of the line of `main`. The rule's own help may suggest giving up the guarantee.
-    fn choose_edit<'f>(&'f self, main: &'f Finding, report: &Report) -> (Advice, &'f Finding) {
+    fn choose_edit<'f>(&'f self, main: &'f Finding) -> (Advice, &'f Finding) {
         // Disabling auto-commit is harmful without the rule's advice on how to commit.
         if self.shortfalls[0].1.key == Some(key::ENABLE_AUTO_COMMIT)
             && let Some(rule) = self.rules.iter().find(|rule| rule.outcome == Outcome::WeakerGuarantee)
         {
-            return (report.advice(rule), rule);
+            return (rule.advice.clone(), rule);
         }
         if let Some((required, _)) = self.requirements().find(|(_, unmet)| unmet.has_remedy) {
-            return (report.advice(required), required);
+            return (required.advice.clone(), required);
         }
 
         let edits_line = |rule: &&&Finding| {
@@ -377,13 +362,13 @@ impl Mistake<'_> {
         if self.shortfalls.iter().all(|(_, facts)| facts.is_set && demands_guarantee(facts.demands()))
             && let Some(rule) = self.rules.iter().find(edits_line)
         {
-            return (Advice::of_fix(rule), rule);
+            return (Advice { remedy: rule.fix.as_ref().map(Fix::title), ..Advice::default() }, rule);
         }
-        (report.advice(main), main)
+        (main.advice.clone(), main)
     }
 
     /// States what was lost, what is required, and what the rules add for the releases of `first`.
-    fn message(&self, first: &Finding, report: &Report) -> String {
+    fn message(&self, first: &Finding) -> String {
         // The rule states the effect of a new release more plainly than the loss, and the help names the change.
         let losses: Vec<&Finding> = match self.plain_finding_of_release() {
             Some(plain) => vec![plain],
@@ -399,8 +384,11 @@ impl Mistake<'_> {
         }
 
         let mut clauses: Vec<String> =
-            losses.iter().take(MAX_LOSSES).map(|loss| loss.message.clone()).collect();
+            losses.iter().take(MAX_LOSSES).map(|loss| loss.message.to_string()).collect();
+        // The cause with which the last clause ends.
+        let mut last_cause = losses.last().and_then(|loss| loss.shortfall.as_ref()?.loss_reason.as_deref());
         if losses.len() > MAX_LOSSES {
+            last_cause = None;
             clauses.push(format!("and {}", pluralize(losses.len() - MAX_LOSSES, "more such change")));
         }
 
@@ -411,6 +399,7 @@ impl Mistake<'_> {
             });
             for ((client, is_certain, cause), unmet) in group_by_key(by_client) {
                 let policy = describe_policy(unmet);
+                last_cause = Some(cause);
                 clauses.push(if is_certain {
                     format!("{policy}, which this {client} does not meet: {cause}")
                 } else {
@@ -418,6 +407,7 @@ impl Mistake<'_> {
                 });
             }
         } else if !unmet.is_empty() {
+            last_cause = None;
             clauses.push(describe_policy(unmet));
         }
 
@@ -427,34 +417,31 @@ impl Mistake<'_> {
         let is_certain = self.shortfalls.iter().all(|(_, facts)| facts.is_certain);
         let mut message = clauses.join("; ");
         for rule in self.rules.iter().filter(adds_facts) {
-            // The merged message names the same services and environments only once.
-            let environments = report.environments(rule);
-            let is_repeated = self.shortfalls.iter().any(|(_, facts)| facts.environments == environments);
-            let suffix = format!(", in {}", describe_environments(&environments));
-            let added = match rule.message.strip_suffix(&suffix) {
-                Some(without_environments) if is_repeated => without_environments,
-                _ => &rule.message,
-            };
-            let mut scopes = self.shortfalls.iter().filter_map(|(_, facts)| facts.scope.as_ref());
-            let added = scopes.find_map(|scope| added.strip_suffix(&format!(" ({scope})"))).unwrap_or(added);
-
-            // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
-            let (word, rest) = added.split_once(' ').unwrap_or_default();
-            let is_cause = |text: &str| message.ends_with(&format!(": {text}"));
-            message = if is_cause(word) {
-                format!("{message} {rest}")
-            } else if word == "with"
-                && let Some((cause, effect)) = rest.split_once(", ")
-                && is_cause(cause)
-            {
-                format!("{message}, so {effect}")
+            let added = self.without_repeated_qualifiers(&rule.message);
+            if let Some(continuation) = last_cause.and_then(|cause| added.continuation_of(cause)) {
+                // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
+                message += &continuation;
             } else if rule.outcome == Outcome::WeakerGuarantee && is_certain {
                 // A second sentence would give the same cause again, and the headline still names the rule.
-                message
+                continue;
             } else {
-                format!("{message}; {added}")
-            };
+                message = format!("{message}; {added}");
+            }
+            last_cause = None;
         }
+        message
+    }
+
+    /// Returns a rule's message without the services and environments that the shortfalls already name.
+    fn without_repeated_qualifiers(&self, message: &Message) -> Message {
+        let mut message = message.clone();
+        let shortfalls = || self.shortfalls.iter().map(|(_, facts)| facts);
+        message.drop_last_qualifier(|last| {
+            matches!(last, Qualifier::Environments(names) if shortfalls().any(|facts| facts.environments == *names))
+        });
+        message.drop_last_qualifier(|last| {
+            matches!(last, Qualifier::Scope(scope) if shortfalls().any(|facts| facts.scope.as_ref() == Some(scope)))
+        });
         message
     }
 }

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use super::merge::copy_with;
 use crate::analysis::{
-    report::{FindingKey, MAX_FINDINGS, Report},
+    report::{MAX_FINDINGS, Report},
     suppress::{Suppressed, SuppressedBy},
 };
 
@@ -14,12 +14,12 @@ pub(crate) fn with_old_findings(report: &Report, exceptions: &[Suppressed]) -> R
     let is_hidden = |suppressed: &&Suppressed| suppressed.by == SuppressedBy::Baseline;
     let mut accepted = HashMap::<_, usize>::new();
     for Suppressed { finding, .. } in exceptions.iter().filter(is_hidden) {
-        *accepted.entry((finding.file, FindingKey::of(finding))).or_default() += 1;
+        *accepted.entry(finding.appearance()).or_default() += 1;
     }
 
     let mut findings = report.findings.clone();
     for Suppressed { finding, .. } in report.suppressed.iter().filter(is_hidden) {
-        match accepted.get_mut(&(finding.file, FindingKey::of(finding))) {
+        match accepted.get_mut(&finding.appearance()) {
             Some(count @ 1..) => *count -= 1,
             _ => findings.push(finding.clone()),
         }

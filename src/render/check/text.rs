@@ -81,7 +81,7 @@ impl FindingBlock<'_> {
         let file = report.file(finding.file);
         let color = severity_style(finding.severity, style);
         let bold = if style.color { Style::new().bold() } else { Style::new() };
-        let message = files.file(finding.file).secrets.clean(&finding.message);
+        let message = files.file(finding.file).secrets.clean(&finding.message.to_string()).into_owned();
         let heading = format!(
             "{color}{}[{}]{color:#}: {bold}{message}{bold:#}{}",
             finding.severity.name(),
@@ -251,7 +251,7 @@ impl FindingBlock<'_> {
         let Self { style, finding, .. } = *self;
         let color = if style.color { AnsiColor::Cyan.on_default() } else { Style::new() };
         let mut lead = format!("  {color}help{color:#}: ");
-        if let Some(help) = &finding.help {
+        if let Some(help) = &finding.help() {
             let help = files.file(finding.file).secrets.clean(help);
             writeln!(out, "{}", style.fill_advice(&help, &lead, &" ".repeat(8)))?;
             lead = " ".repeat(8);
@@ -311,18 +311,15 @@ mod tests {
         let set = releases!("3.0.0"..="3.2.0");
         let span = |(start, end): (usize, usize)| Span::new(start, end);
         let finding = Finding {
-            rule: "idempotence-silently-off",
-            severity: Severity::Warning,
-            outcome: Outcome::WeakerGuarantee,
-            file: FileId(0),
             span: spans.first().copied().map(span),
             keys: vec!["acks".into()],
             roles: vec![Role::Producer],
-            inner: Vec::new(),
             clients: VersionSet::one(release!("3.0.1")),
             message: "acks=1 silently disables idempotence".into(),
             label: Some("a retry can now write a record twice".into()),
-            help: Some("set acks=all, or set enable.idempotence=false if this is intended".into()),
+            advice: crate::analysis::finding::Advice::new(
+                "set acks=all, or set enable.idempotence=false if this is intended",
+            ),
             related: spans
                 .iter()
                 .skip(1)
@@ -332,7 +329,7 @@ mod tests {
                     message: "written here".into(),
                 })
                 .collect(),
-            fix: None,
+            ..Finding::new("idempotence-silently-off", Severity::Warning, Outcome::WeakerGuarantee, FileId(0))
         };
         let file = ReportedFile {
             document: read(Source::new("producer.properties", text.as_bytes().to_vec())).into(),
@@ -342,6 +339,7 @@ mod tests {
             clients: set,
             client_because: "".into(),
             allows_comments: true,
+            public_spans: Vec::new(),
         };
         Report { files: vec![file], findings: vec![finding], ..Report::default() }
     }

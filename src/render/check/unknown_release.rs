@@ -12,16 +12,18 @@ pub(super) fn is_repeated(report: &Report) -> bool {
 
 /// Keeps the first of the most severe of these findings, and adds the number of producers to it.
 pub(super) fn show_once(report: &mut Report) {
-    let Some(shown) = questions(report).rev().max_by_key(|finding| finding.severity).cloned() else { return };
-    let count = format!(" ({})", pluralize(count_producers(report), "producer"));
+    let Some(mut shown) = questions(report).rev().max_by_key(|finding| finding.severity).cloned() else {
+        return;
+    };
+    shown.message.remark(pluralize(count_producers(report), "producer"));
 
     report.findings.retain(|finding| !is_question(finding));
-    report.findings.push(Finding { message: shown.message + &count, ..shown });
+    report.findings.push(shown);
     report.sort();
 }
 
 fn count_producers(report: &Report) -> usize {
-    questions(report).map(|finding| report.count_clients(finding)).sum()
+    questions(report).map(|finding| finding.reach.count()).sum()
 }
 
 fn questions(report: &Report) -> impl DoubleEndedIterator<Item = &Finding> {

@@ -254,7 +254,7 @@ impl RunVerdict<'_> {
             fragments.insert(row.path.as_str(), row.deciding_bases.clone());
         }
         for finding in &self.report.findings {
-            if self.report.evidence(finding) == EvidenceLevel::Inferred(Inference::UndeclaredBases) {
+            if finding.evidence == EvidenceLevel::Inferred(Inference::UndeclaredBases) {
                 let document = &self.report.file(finding.file).document;
                 fragments.insert(document.source().name(), document.base_names());
             }

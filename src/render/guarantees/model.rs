@@ -91,7 +91,7 @@ impl ClientReport {
         let mut describe = |index: usize| {
             let finding = &report.findings[index];
             let status = PolicyStatus::of_finding(finding)?;
-            let message = secrets.file(finding.file).scrub(&finding.message).into();
+            let message = secrets.file(finding.file).scrub(&finding.message.to_string()).into();
             Some(PolicyFinding { status, place: place_of(finding, report), message })
         };
 

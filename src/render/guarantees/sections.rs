@@ -241,7 +241,7 @@ fn exceptions(clients: &ClientReport) -> Section {
     });
     let mut rows = Vec::new();
     for ((place, reason), findings) in group_by_key(by_place) {
-        let keys = findings.iter().flat_map(|finding| report.clients_falling_short(finding));
+        let keys = findings.iter().flat_map(|finding| finding.clients_falling_short().iter().cloned());
         let names = sorted_unique(keys.filter_map(|key| services.get(&key).copied()));
         let source = report.file(findings[0].file).source();
         let scope = if !names.is_empty() {
@@ -252,8 +252,9 @@ fn exceptions(clients: &ClientReport) -> Section {
             source.name().into()
         };
 
-        let messages =
-            findings.iter().map(|finding| secrets.file(finding.file).scrub(&finding.message).into_owned());
+        let messages = findings
+            .iter()
+            .map(|finding| secrets.file(finding.file).scrub(&finding.message.to_string()).into_owned());
         let rules = sorted_unique(findings.iter().map(|finding| finding.rule)).join(", ");
         let lines = sorted_unique(messages).into_iter().map(Prose).chain([Note(rules), Place(place)]);
         rows.push(vec![vec![Name(scope)], lines.collect(), vec![Text(reason)]]);

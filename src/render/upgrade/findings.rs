@@ -61,8 +61,8 @@ pub(super) fn describe_finding(
     clean: &impl Fn(&str) -> String,
 ) -> Vec<String> {
     let line = finding.span.map_or_else(String::new, |span| format!(" ({})", client.document.describe(span)));
-    let message = clean(&finding.message) + &line;
-    std::iter::once(message).chain(finding.help.as_deref().map(clean)).collect()
+    let message = clean(&finding.message.to_string()) + &line;
+    std::iter::once(message).chain(finding.help().as_deref().map(clean)).collect()
 }
 
 /// Returns lines for the new and resolved findings that the rest of the report does not already cover.

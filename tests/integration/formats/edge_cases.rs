@@ -66,7 +66,7 @@ pub(crate) fn report_with_line_offset(lines: usize) -> Report {
     report.findings = vec![
         changed(idempotence(acks), |finding| {
             finding.label = Some("a retry can now write a record twice".into());
-            finding.help = Some("acks=all keeps it\r\nor: 100 % of it".into());
+            finding.set_help(Some("acks=all keeps it\r\nor: 100 % of it"));
             finding.related = vec![related(FileId(0), acks_again, "written again: hunter2")];
             finding.fix = Some(fix(0, true, &[(acks, "acks=all")]));
         }),

@@ -97,7 +97,7 @@ fn properties_document(scenario: &Scenario, pins: &[Pin]) -> Document {
 }
 
 fn classified_file<'a>(document: &'a Document, classification: &'a Classification) -> File<'a> {
-    File { id: FileId(0), document, classification }
+    File { id: FileId(0), part: 0, document, classification }
 }
 
 fn first_subject<'a>(document: &'a Document, classification: &Classification) -> ClientConfig<'a> {

@@ -187,7 +187,12 @@ fn the_warning_lists_every_cause_and_its_remedies_restore_idempotence() {
                 let findings = real.findings("orders.properties", &text, &release.to_string());
                 let [finding] = &findings[..] else { panic!("{context}: {findings:?}") };
                 for (cause, is_present) in real.causes(release) {
-                    assert_eq!(finding.message.contains(cause), is_present, "{context}: {}", finding.message);
+                    assert_eq!(
+                        finding.message.to_string().contains(cause),
+                        is_present,
+                        "{context}: {}",
+                        finding.message
+                    );
                 }
                 let entries = real.scenario.entries.iter().zip(0..);
                 let entries: Vec<_> =
@@ -198,7 +203,7 @@ fn the_warning_lists_every_cause_and_its_remedies_restore_idempotence() {
                     let cause = if cause == IN_FLIGHT { "in flight" } else { cause };
                     assert_eq!(because.contains(cause), is_present, "`effective` on {context}: {because}");
                 }
-                let corrected = apply_help(finding.help.as_ref().unwrap(), real.scenario.clone());
+                let corrected = apply_help(finding.help().as_deref().unwrap(), real.scenario.clone());
                 assert_eq!(
                     is_idempotent.get(&(class(&corrected), release)),
                     Some(&true),
@@ -316,7 +321,7 @@ fn a_producer_that_fails_to_start_is_never_silently_weaker() {
         // Other failures depend on the environment, such as a class that the harness lacks.
         assert!(!real.is_in_matrix || failing.len() == releases.len(), "{}: {findings:?}", real.scenario);
         for weaker in findings.iter().filter(|finding| finding.outcome == Outcome::WeakerGuarantee) {
-            let is_wrong = real.is_in_matrix || weaker.message.contains("silently");
+            let is_wrong = real.is_in_matrix || weaker.message.to_string().contains("silently");
             assert!(!(is_wrong && weaker.clients.overlaps(failing)), "{}: {weaker:?}", real.scenario);
         }
         failing.len()
@@ -338,7 +343,8 @@ fn without_a_release_a_failure_is_an_error_only_if_every_plausible_release_fails
             if !PLAUSIBLE.iter().all(|release| real.fails_on(release)) {
                 assert!(!is_error, "{scenario}: {findings:?}");
                 if real.is_in_matrix && !real.fails_on("3.9.2") {
-                    let names_effect = |finding: &Finding| finding.message.contains("disables idempotence");
+                    let names_effect =
+                        |finding: &Finding| finding.message.to_string().contains("disables idempotence");
                     assert!(findings.iter().any(names_effect), "{scenario}: {findings:?}");
                 }
             } else if !is_error {

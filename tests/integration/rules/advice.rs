@@ -113,7 +113,7 @@ fn reported_keys(
         options.rules.set(rule, true);
     }
     let findings = check(
-        &File { id: FileId(0), document: &document, classification: &classification },
+        &File { id: FileId(0), part: 0, document: &document, classification: &classification },
         clients,
         &options,
     );

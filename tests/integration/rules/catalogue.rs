@@ -176,17 +176,19 @@ fn message_templates_use_only_available_arguments() {
 fn rule_wording_follows_the_style_guide() {
     for_each_rule(|rule| {
         let mut problems = Vec::new();
-        let plain =
-            |pieces: &[MessagePiece]| -> String {
-                pieces
-                    .iter()
-                    .map(|piece| {
-                        if let MessagePiece::Text(text) = piece { (*text).to_owned() } else { "x".to_owned() }
-                    })
-                    .collect()
-            };
+        let plain = |pieces: &[MessagePiece]| -> String {
+            pieces
+                .iter()
+                .map(|piece| match piece {
+                    MessagePiece::Text(text) => *text,
+                    MessagePiece::OptOut | MessagePiece::Removal(_) => "",
+                    _ => "x",
+                })
+                .collect()
+        };
         let sentences = [
             ("message", Some(rule.texts.message)),
+            ("message", rule.texts.message_if_started),
             ("label", rule.texts.label),
             ("help", rule.texts.help),
             ("help-otherwise", rule.texts.help_otherwise),

@@ -201,7 +201,7 @@ fn a_startup_failure_is_reported_if_and_only_if_the_client_throws() {
         counts[verdict as usize] += 1;
         let options = Options { complete: true, ..Options::default() };
         let found = check(
-            &File { id: FileId(0), document: &document, classification: &classification },
+            &File { id: FileId(0), part: 0, document: &document, classification: &classification },
             VersionSet::one(version),
             &options,
         );
@@ -287,7 +287,7 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
         let clients: VersionSet = (0..3).map(|_| RELEASES[random.random_index(RELEASES.len())]).collect();
         let options = Options { complete: true, ..Options::default() };
         let found = check(
-            &File { id: FileId(0), document: &document, classification: &classification },
+            &File { id: FileId(0), part: 0, document: &document, classification: &classification },
             clients,
             &options,
         );

@@ -63,6 +63,7 @@ fn check_sources(example: &RuleExample, sources: &[Source]) -> Vec<Finding> {
     let options = Options { complete: example.complete, facts: broker_facts(example), ..Options::default() };
     let file = |index: usize| File {
         id: FileId(index),
+        part: 0,
         document: &documents[index],
         classification: &classified[index],
     };
@@ -157,7 +158,7 @@ fn messages_and_severities_match_the_examples() {
             return Err(format!("is {:?} and should be {severity:?}", finding.severity));
         }
         match example.says {
-            Some(expected) if expected == finding.message => Ok(()),
+            Some(expected) if expected == finding.message.to_string() => Ok(()),
             Some(expected) => Err(format!("says  {}\n  not   {expected}", finding.message)),
             None if std::ptr::eq(example, &raw const rule.bad[0]) => {
                 Err(format!("the first example needs says={:?}", finding.message))
@@ -177,7 +178,8 @@ fn a_new_variant_of_a_message_needs_an_example() {
             .iter()
             .flat_map(|example| run_example(example).0)
             .filter(|finding| finding.rule == rule.id);
-        let messages = found.map(|finding| finding.message).chain(projects::expected_messages(rule));
+        let messages =
+            found.map(|finding| finding.message.to_string()).chain(projects::expected_messages(rule));
         let shown: Vec<Option<Variant>> = messages.map(|message| matching_variant(texts, &message)).collect();
         for (variant, _) in texts.iter().filter(|(variant, _)| !shown.contains(&Some(*variant))) {
             writeln!(missing, "{} {variant:?}", rule.id).expect("a String takes every write");

@@ -10,14 +10,14 @@ use std::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    analysis::finding::Finding,
-    analysis::report::AffectedClients,
-    analysis::report::{
-        CheckedClients, Report, ReportedFile, SecretsCache,
-        keys::{Values, short_digest},
+    analysis::{
+        finding::{AffectedClients, Finding, short_digest},
+        report::{CheckedClients, Report, ReportedFile, SecretsCache, keys::Values},
     },
-    base::source::{Source, normalize_path, relative_path},
-    base::vfs::{Disk, FileSystem},
+    base::{
+        source::{Source, normalize_path, relative_path},
+        vfs::{Disk, FileSystem},
+    },
     input::{client::DeclaredInstance, document::Document},
     kafka::{HIDDEN, is_public_setting, redacted},
 };
@@ -126,10 +126,8 @@ impl BaselineRoot {
         let reported = self.reported_paths(report);
         let undecided: BTreeSet<_> =
             self.undecided_files(report).into_iter().map(|name| self.relative_path(name)).collect();
-        let partly_checked: BTreeMap<_, _> = report
-            .partly_checked_files()
-            .map(|(name, clients)| (self.relative_path(name), clients))
-            .collect();
+        let partly_checked: BTreeMap<_, _> =
+            report.partly_checked.iter().map(|(name, clients)| (self.relative_path(name), clients)).collect();
         move |entry| {
             if undecided.contains(&entry.path) {
                 return Some(entry.clone());
@@ -198,7 +196,7 @@ pub(in crate::analysis::report) fn baseline_entries(report: &Report, base: &Base
 
         Known {
             path: base.relative_path(report.file(finding.file).source().name()),
-            reach: report.finding_scope(finding),
+            reach: finding.reach.clone(),
             rule: finding.rule.to_owned(),
             role: finding.role().name().to_owned(),
             keys: keys.into_iter().map(|(key, value)| (secrets.scrub(&key).into_owned(), value)).collect(),

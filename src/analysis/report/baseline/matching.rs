@@ -7,10 +7,11 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::entry::{BaselineRoot, Known};
 use crate::{
-    analysis::finding::{FileId, Finding},
-    analysis::report::reach::AffectedClients,
-    analysis::report::{Report, client_names::ClientNames, keys::short_digest},
-    analysis::rule::former_ids::{current_and_former_ids, may_share_entry},
+    analysis::{
+        finding::{AffectedClients, FileId, Finding, short_digest},
+        report::{Report, client_names::ClientNames},
+        rule::former_ids::{current_and_former_ids, may_share_entry},
+    },
     base::{sort::group_by_key, source::Source},
     input::document::{Document, Entry},
 };
@@ -97,7 +98,9 @@ pub(super) fn match_findings(
         if *is_covered {
             continue;
         }
-        let Some(gap) = report.overridden_gap(finding) else { continue };
+        let Some(gap) = finding.shortfall.as_ref().and_then(|facts| facts.overriding.as_ref()?.gap) else {
+            continue;
+        };
         *is_covered = *covered_gaps.entry((finding.file, gap)).or_insert_with(|| {
             let entries = by_key.get(&[&*current.path, finding.rule, ""]);
             entries.into_iter().flatten().any(|index| try_decrement(rest[*index].1))

@@ -15,13 +15,17 @@ use thiserror::Error;
 
 pub(super) use self::entry::baseline_entries;
 pub use self::entry::{BaselineRoot, Known};
-use super::{AffectedClients, Report, write_json};
+use super::{Report, write_json};
 use crate::{
-    analysis::finding::Finding,
-    analysis::rule::Rule,
-    analysis::suppress::{Suppressed, SuppressedBy},
-    base::rule_id,
-    base::source::{Source, decode},
+    analysis::{
+        finding::{AffectedClients, Finding},
+        rule::Rule,
+        suppress::{Suppressed, SuppressedBy},
+    },
+    base::{
+        rule_id,
+        source::{Source, decode},
+    },
 };
 
 /// The default name of the baseline file.
@@ -377,6 +381,7 @@ mod tests {
                 clients: VersionSet::ALL,
                 client_because: "".into(),
                 allows_comments: true,
+                public_spans: Vec::new(),
             });
         }
         report
@@ -384,20 +389,11 @@ mod tests {
 
     fn finding(file: usize, key: &str, span: Span) -> Finding {
         Finding {
-            rule: "r",
-            severity: Severity::Warning,
-            outcome: Outcome::Hygiene,
-            file: FileId(file),
             span: Some(span),
             keys: vec![key.to_owned(), "absent".to_owned()],
             roles: vec![Role::Producer],
-            inner: Vec::new(),
             clients: VersionSet::ALL,
-            message: String::new(),
-            label: None,
-            help: None,
-            related: Vec::new(),
-            fix: None,
+            ..Finding::new("r", Severity::Warning, Outcome::Hygiene, FileId(file))
         }
     }
 

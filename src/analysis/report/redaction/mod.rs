@@ -12,7 +12,6 @@ use std::collections::{HashMap, HashSet};
 
 use super::{
     Report,
-    evidence::FindingFacts,
     matcher::MIN_PATTERN_LEN,
     secrets::{MAX_CACHED_FILES, Secrets, all_entries, has_setting_name, placeholder_names},
 };
@@ -46,9 +45,6 @@ pub(crate) struct Redaction {
     visibility: Vec<Visibility>,
 }
 
-/// The parts of an unparsed document that may be shown, such as the selectors in `ackward.toml`.
-pub(crate) struct PublicSpans(pub(crate) Vec<Span>);
-
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Visibility {
     Hidden,
@@ -60,6 +56,10 @@ enum Visibility {
 
 impl Redaction {
     pub(crate) fn of(document: &Document) -> Self {
+        Self::with_public_spans(document, &[])
+    }
+
+    fn with_public_spans(document: &Document, public: &[Span]) -> Self {
         let source = document.source();
         let mut redaction = Self {
             source: source.clone(),
@@ -81,15 +81,8 @@ impl Redaction {
             redaction.reveal_statement_starts(document);
         }
 
-        if let Some(PublicSpans(spans)) = document.backing::<PublicSpans>() {
-            for span in spans {
-                redaction.reveal(*span);
-            }
-        }
-        if let Some(facts) = document.backing::<FindingFacts>() {
-            for span in &facts.public {
-                redaction.reveal(*span);
-            }
+        for span in public {
+            redaction.reveal(*span);
         }
         redaction.reveal_settings(document);
         redaction
@@ -233,7 +226,8 @@ impl<'a> Redactions<'a> {
             self.cache.clear();
         }
         self.cache.entry(id).or_insert_with(|| {
-            let mut redaction = Redaction::of(&self.report.file(id).document);
+            let file = self.report.file(id);
+            let mut redaction = Redaction::with_public_spans(&file.document, &file.public_spans);
             for span in self.related.get(&id).into_iter().flatten() {
                 redaction.reveal_delivery_value(*span);
             }

@@ -6,17 +6,12 @@ use super::{
     demand::{DemandCheck, PartRequirements},
 };
 use crate::{
-    analysis::finding::Finding,
-    analysis::rows::listing::{ResolvablePart, UNKNOWN_ROLE},
-    analysis::rule::{
-        evaluation::{ClientKey, Evaluation},
-        options::Options,
-        policy::{self, Violation},
-        shortfall::Shortfall,
-        target::CheckTarget,
+    analysis::{
+        finding::{ClientKey, Finding},
+        rows::listing::{ResolvablePart, UNKNOWN_ROLE},
+        rule::{evaluation::Evaluation, options::Options, policy, target::CheckTarget},
     },
-    input::client::EvidenceLevel,
-    input::document::Gap,
+    input::{client::EvidenceLevel, document::Gap},
     kafka::DeliveryGuarantee,
     model::resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
 };
@@ -27,8 +22,8 @@ pub(crate) fn check_requirements(
     options: &Options,
     by_part: &[PartRequirements],
     evaluation: &mut Evaluation,
-) -> Vec<Violation> {
-    let mut violations = Vec::new();
+) -> Vec<Finding> {
+    let mut unmet = Vec::new();
     for part in ResolvablePart::all(target, options) {
         if policy::client_evidence_level(&part.input) == EvidenceLevel::Test {
             continue;
@@ -42,17 +37,12 @@ pub(crate) fn check_requirements(
             }
         }
 
-        for (finding, shortfall) in findings {
-            let violation =
-                policy::apply_to_requirement(finding, &shortfall.corrections, &part.input, options);
-            violations.push(Violation {
-                shortfall: Some(Box::new(shortfall)),
-                client: part.index,
-                ..violation
-            });
+        for finding in &mut findings {
+            policy::apply_to_requirement(finding, &part.input, options);
         }
+        unmet.extend(findings);
     }
-    violations
+    unmet
 }
 
 /// Returns the guarantees that hold only because of a default of the guessed release. `is_guessed` takes the index of
@@ -90,7 +80,7 @@ fn check_part(
     part: &ResolvablePart<'_>,
     requirement: &Requirement,
     part_requirements: &PartRequirements,
-    findings: &mut Vec<(Finding, Shortfall)>,
+    findings: &mut Vec<Finding>,
     evaluation: &mut Evaluation,
 ) {
     let file = part.input.id;
@@ -104,11 +94,9 @@ fn check_part(
         let finding = requirement.unverified_finding(
             file,
             &Gap { span: first, ..Gap::new("role", "unknown roles", UNKNOWN_ROLE) },
+            Some(part.key(None)),
         );
-        if let Some((finding, mut facts)) = finding {
-            facts.clients.push(part.key(None));
-            findings.push((Finding { clients: part.input.releases, ..finding }, facts));
-        }
+        findings.extend(finding.map(|finding| Finding { clients: part.input.releases, ..finding }));
     }
 
     part.for_each_client(|config, client| {
@@ -132,8 +120,8 @@ fn check_part(
                         Some(written) if unmet.is_written => check.report(unmet, written, part),
                         _ => check.report(unmet, proved, part),
                     };
-                    for (finding, shortfall) in reports {
-                        merge_finding(findings, finding, shortfall);
+                    for finding in reports {
+                        merge_finding(findings, finding);
                     }
                 }
             }
@@ -142,15 +130,15 @@ fn check_part(
 }
 
 /// Adds `new` to `findings`, or merges its release and client into an equal finding.
-fn merge_finding(findings: &mut Vec<(Finding, Shortfall)>, new: Finding, shortfall: Shortfall) {
-    let Some((existing, facts)) = findings.iter_mut().find(|(existing, facts)| {
-        (existing.span, &existing.message, &facts.overriding)
-            == (new.span, &new.message, &shortfall.overriding)
-    }) else {
-        return findings.push((new, shortfall));
+fn merge_finding(findings: &mut Vec<Finding>, new: Finding) {
+    let overriding = |finding: &Finding| finding.shortfall.as_ref()?.overriding.clone();
+    let is_equal = |existing: &&mut Finding| {
+        (existing.span, &existing.message) == (new.span, &new.message)
+            && overriding(existing) == overriding(&new)
     };
+    let Some(existing) = findings.iter_mut().find(is_equal) else { return findings.push(new) };
 
-    facts.clients.extend(shortfall.clients);
+    existing.add_clients_falling_short(&new);
     existing.clients = existing.clients.union(new.clients);
     existing.fix.take_if(|fix| new.fix.as_ref() != Some(fix));
     existing.roles.extend(new.roles.first().filter(|role| !existing.roles.contains(role)));

@@ -4,22 +4,24 @@ use std::sync::Arc;
 
 use super::condition::RequiredCondition;
 use crate::{
-    analysis::finding::{Edit, FileId, Finding},
-    analysis::rule::{
-        definition::{Argument, FileRule, Variant},
-        engine_finding::engine_finding,
-        message::Details,
-        policy,
-        required_value::ValueConstraint,
-        shortfall::Shortfall,
+    analysis::{
+        finding::{ClientKey, Edit, FileId, Finding, Shortfall},
+        rule::{
+            definition::{Argument, FileRule, Variant},
+            engine_finding::engine_finding,
+            message::Details,
+            policy,
+            required_value::ValueConstraint,
+        },
     },
     input::{
+        client::LayeredClient,
         config_source::is_application_file,
         document::{Document, Gap, ServiceName},
     },
     kafka::{DeliveryGuarantee, KeyId, Role},
+    model::effective::Effective,
 };
-use crate::{input::client::LayeredClient, model::effective::Effective};
 
 /// The guarantees and settings that a project requires of a set of clients.
 #[derive(Clone, Debug, Default)]
@@ -145,7 +147,12 @@ impl Requirement {
 
     /// Creates a finding for a requirement that cannot be verified because the client's settings or role are
     /// unknown. Returns `None` if it demands nothing of the gap's role.
-    pub(crate) fn unverified_finding(&self, file: FileId, gap: &Gap) -> Option<(Finding, Shortfall)> {
+    pub(crate) fn unverified_finding(
+        &self,
+        file: FileId,
+        gap: &Gap,
+        client: Option<ClientKey>,
+    ) -> Option<Finding> {
         let role = gap.role.filter(|role| role.client().is_some());
         let relevant =
             self.conditions().filter(|condition| role.is_none_or(|role| condition.applies_to(role)));
@@ -164,8 +171,10 @@ impl Requirement {
             Variant::Unread
         };
         let details = Details { variant: Some(variant), ..details };
-        let shortfall = Shortfall::of_requirement(demands, &details);
-        Some((engine_finding(FileRule::RequirementNotProved, file, gap.span, &details), shortfall))
+        let shortfall =
+            Shortfall { clients: Vec::from_iter(client), ..Shortfall::of_requirement(demands, &details) };
+        let finding = engine_finding(FileRule::RequirementNotProved, file, gap.span, &details);
+        Some(Finding { shortfall: Some(Box::new(shortfall)), ..finding })
     }
 
     pub(super) fn message_details(&self, condition: String, role: &str, reason: &str) -> Details {

@@ -9,14 +9,15 @@ use super::{
     remedy::{explicit_setting, find_remedy},
 };
 use crate::{
-    analysis::finding::{Finding, InnerClient},
-    analysis::rows::listing::ResolvablePart,
-    analysis::rule::{
-        definition::{Argument, FileRule, Variant},
-        engine_finding::engine_finding,
-        evaluation::Proof,
-        required_value::PROCESSING_GUARANTEE,
-        shortfall::{OverridePlace, Shortfall},
+    analysis::{
+        finding::{Finding, InnerClient, OverridePlace, Shortfall},
+        rows::listing::ResolvablePart,
+        rule::{
+            definition::{Argument, FileRule, Variant},
+            engine_finding::engine_finding,
+            evaluation::Proof,
+            required_value::PROCESSING_GUARANTEE,
+        },
     },
     base::version::{Version, VersionSet},
     input::client::Caveat,
@@ -182,7 +183,7 @@ impl DemandCheck<'_> {
         unmet: Unmet,
         subject: Subject<'_, '_, '_>,
         part: &ResolvablePart<'_>,
-    ) -> Vec<(Finding, Shortfall)> {
+    ) -> Vec<Finding> {
         let overrides = subject.1.deciding_overrides(self.condition.guarantee(), &unmet.status);
         if overrides.is_empty() {
             return vec![self.finding(unmet, subject, part)];
@@ -195,11 +196,18 @@ impl DemandCheck<'_> {
                 basis: Basis::Other,
                 ..unmet.status
             };
-            let (finding, facts) =
+            let mut finding =
                 self.finding(Unmet { status, variant: Variant::Override, ..unmet }, subject, part);
-            let place =
-                OverridePlace { file: line.at.source.name().into(), span: line.at.span, gap: line.gap };
-            (finding, Shortfall { overriding: Some(place), is_set: true, has_caveat: false, ..facts })
+            if let Some(facts) = &mut finding.shortfall {
+                facts.overriding = Some(OverridePlace {
+                    file: line.at.source.name().into(),
+                    span: line.at.span,
+                    gap: line.gap,
+                });
+                facts.is_set = true;
+                facts.has_caveat = false;
+            }
+            finding
         });
         findings.collect()
     }
@@ -209,7 +217,7 @@ impl DemandCheck<'_> {
         unmet: Unmet,
         (config, client): Subject<'_, '_, '_>,
         part: &ResolvablePart<'_>,
-    ) -> (Finding, Shortfall) {
+    ) -> Finding {
         let Self { requirement, condition, .. } = *self;
         let Unmet { status: GuaranteeStatus { holds, key, entry, because, .. }, variant, .. } = unmet;
         let file = part.input.id;
@@ -267,6 +275,6 @@ impl DemandCheck<'_> {
             clients: vec![part.key(Some(client))],
             ..facts.caused_by(key, client.effective.setting(key), caveat.is_some())
         };
-        (finding, shortfall)
+        Finding { shortfall: Some(Box::new(shortfall)), ..finding }
     }
 }

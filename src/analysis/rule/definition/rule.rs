@@ -69,7 +69,7 @@ pub struct Rule {
     pub applies: Applies,
     /// The templates of the rule's findings.
     pub texts: RuleTexts,
-    pub(crate) opt_out: Option<OptOut>,
+    pub(crate) opt_out: Option<GivesUp>,
     /// The explanation of why the reported configuration is a problem.
     pub why: &'static str,
     /// The documents and measurements that support the explanation.
@@ -96,14 +96,6 @@ pub struct Rule {
     pub bad: &'static [RuleExample],
     /// Examples that the rule must not report.
     pub good: &'static [RuleExample],
-}
-
-/// The last alternative of a rule's help, which ends the finding by giving something up.
-#[derive(Clone, Copy, Debug)]
-#[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only a comparison reads it"))]
-pub(crate) struct OptOut {
-    pub starts_with: &'static str,
-    pub gives_up: GivesUp,
 }
 
 /// The wrong and the corrected example in a rule's documentation.

@@ -8,6 +8,8 @@ use crate::kafka::KeyId;
 pub struct RuleTexts {
     /// The message.
     pub message: MessageTemplate,
+    /// The message for a producer that fails to start for another reason.
+    pub message_if_started: Option<MessageTemplate>,
     /// The short label under the highlighted text.
     pub label: Option<MessageTemplate>,
     /// The one-line advice on how to fix the problem.
@@ -35,6 +37,10 @@ pub enum MessagePiece {
     Written(KeyId),
     /// A template argument supplied by the rule's code or by a start-up failure.
     Argument(Argument),
+    /// In a help, the start of the alternative that gives something up. It prints nothing.
+    OptOut,
+    /// In a help, the advice to remove a line. It prints nothing. Without a key, the next piece may name one.
+    Removal(Option<KeyId>),
 }
 
 /// A compiled message template, which may have several variants.

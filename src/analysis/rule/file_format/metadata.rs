@@ -80,8 +80,6 @@ pub(crate) enum PolicyFlag {
     OtherClientKey,
     /// The rule reports a key that no known release has, so it is downgraded for a newer release.
     UnknownKey,
-    /// The rule's message describes a running producer, so it gets a condition if the producer may not start.
-    AssumesStart,
     /// The rule is an info about a producer whose retries can write duplicates. The verdict says so if it is hidden.
     RetriesDuplicate,
     /// The rule is about offsets outside transactions, so a poll loop keeps its step unless it sends them in one.

@@ -80,10 +80,14 @@ pub(crate) struct RuleFile {
     pub always: bool,
     /// One line that names the setting, the problem and the consequence.
     pub message: Sentence,
+    /// The message for a producer that fails to start for another reason. It follows "if the producer starts".
+    #[serde(default)]
+    pub message_if_started: Option<Sentence>,
     /// A short label under the highlighted text.
     #[serde(default)]
     pub label: Option<Sentence>,
-    /// One line of help. Omitted if it needs an unknown argument.
+    /// One line of help. Omitted if it needs an unknown argument. The word `remove` advises deleting the line of the
+    /// key that follows it, or else the reported line.
     #[serde(default)]
     pub help: Option<Sentence>,
     /// The help to show if `help` needs an unknown argument.

@@ -49,6 +49,10 @@ pub(crate) enum ParsedPiece<'a> {
     Written(&'a str),
     /// An argument supplied by the rule's code or by the refusal.
     Argument(Argument),
+    /// The start of the opt-out of a help.
+    OptOut,
+    /// The advice of a help to remove a line, with the key that it names.
+    Removal(Option<String>),
 }
 
 /// Splits a template into literal text and placeholders.

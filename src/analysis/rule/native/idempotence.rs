@@ -237,6 +237,7 @@ fn with_help_and_fix(
         let edits = changes.into_iter().map(|change| Some(Edit::of(cx.own.file.id, change?)));
         problem.details.edits = edits.collect::<Option<_>>().unwrap_or_default();
     }
+    problem.details.removed_key = (!must_enable && causes.contains(&RETRIES)).then_some(RETRIES);
     problem.arg(Argument::Remedy, join_and(&steps))
 }
 

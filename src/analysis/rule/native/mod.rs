@@ -34,15 +34,10 @@ pub use self::foreign::{Foreign, KeyOwner};
 pub(in crate::analysis) use self::names::closest_known_key;
 pub(crate) use self::names::intended_key;
 use super::{
-    client_context::ClientContext,
-    collector::{Collected, Collector},
-    definition::ClientRule,
-    file_context::FileContext,
-    input::RuleInput,
-    options::Options,
-    report::ClientProblem,
+    client_context::ClientContext, collector::Collector, definition::ClientRule, file_context::FileContext,
+    input::RuleInput, options::Options, report::ClientProblem,
 };
-use crate::{base::version::VersionSet, kafka::Role};
+use crate::{analysis::finding::Finding, base::version::VersionSet, kafka::Role};
 pub(crate) use foreign::NameNote;
 
 include!(concat!(env!("OUT_DIR"), "/native_calls.rs"));
@@ -63,7 +58,7 @@ pub(super) fn run_pair_rules(
     partner: &RuleInput<'_>,
     clients: VersionSet,
     options: &Options,
-) -> Collected {
+) -> Vec<Finding> {
     let mut findings = Collector::default();
     check_pair(&mut FileContext { file, clients, options, findings: &mut findings }, partner);
     findings.finish()

@@ -2,10 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::{
-    keys::{entries, is_about_client_behaviour},
-    violation::Violation,
-};
+use super::keys::{entries, is_about_client_behaviour};
 use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{definition::rule, input::RuleInput},
@@ -44,36 +41,42 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
     }
 
     // The rule's label describes the absent key, not the line that the finding now points at.
-    if let (Some(_), Some(key)) = (finding.span, finding.keys.first()) {
-        finding.label = Some(absent_label(key).into());
+    if finding.span.is_some() {
+        label_absent_key(finding);
     }
 }
 
-impl Violation {
+fn label_absent_key(finding: &mut Finding) {
+    if let Some(key) = finding.keys.first() {
+        finding.label = Some(format!("{key} is not set").into());
+        finding.lacks_first_key = true;
+    }
+}
+
+impl Finding {
     /// Locates a requirement's finding about an unset key at the client's first setting, so that a pull request can
     /// show it. If a caveat is the cause, the label names the client instead of the key.
-    pub(crate) fn anchor_requirement(&mut self, client: &Document, is_suppressed: &dyn Fn(&Finding) -> bool) {
-        let Self { finding, shortfall: Some(shortfall), .. } = self else { return };
-        if let (None, Some(key)) = (finding.span, finding.keys.first()) {
-            finding.label = Some(absent_label(key).into());
-
+    pub(crate) fn anchor_requirement(&mut self, client: &Document, is_suppressed: &dyn Fn(&Self) -> bool) {
+        let Some(has_caveat) = self.shortfall.as_ref().map(|shortfall| shortfall.has_caveat) else { return };
+        if self.span.is_none() && !self.keys.is_empty() {
+            label_absent_key(self);
             let is_in_client_file =
                 |span: &Span| !span.is_empty() && client.locate(*span).0.name() == client.source().name();
             let spans = client.entries().map(|entry| entry.span()).filter(is_in_client_file);
-            finding.span = spans.min_by_key(|span| span.start);
+            self.span = spans.min_by_key(|span| span.start);
 
             // A whole file may start with unrelated settings. The finding stays at those only if a comment there
             // suppresses it, because stored comments have to keep working.
             if client.client().is_none()
                 && let Some(span) = first_key_of_main_section(client)
-                && finding.span != Some(span)
-                && !is_suppressed(finding)
+                && self.span != Some(span)
+                && !is_suppressed(self)
             {
-                finding.span = Some(span);
+                self.span = Some(span);
             }
         }
-        if shortfall.has_caveat {
-            finding.label = Some("this client".into());
+        if has_caveat {
+            self.relabel("this client");
         }
     }
 }
@@ -110,21 +113,4 @@ fn representative_span(finding: &Finding, input: &RuleInput<'_>) -> Option<Span>
         .or_else(|| input.keys.iter().position(|key| *key == Some(key::BOOTSTRAP_SERVERS)))
         .or_else(|| input.keys.iter().position(Option::is_some))?;
     Some(input.document.entry(entry).span())
-}
-
-impl Finding {
-    /// Whether the finding points at a line only because its one key is not set.
-    pub(crate) fn is_about_absent_key(&self) -> bool {
-        self.keys.len() == 1 && self.absent_key().is_some()
-    }
-
-    /// Returns the finding's first key, if it points at another line because that key is not set.
-    pub(crate) fn absent_key(&self) -> Option<&str> {
-        let key = self.keys.first()?;
-        (self.label.as_deref() == Some(&absent_label(key))).then_some(key)
-    }
-}
-
-fn absent_label(key: &str) -> String {
-    format!("{key} is not set")
 }

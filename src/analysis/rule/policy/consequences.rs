@@ -2,10 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::{
-    keys::{absent_keys, entry, tested_keys},
-    violation::Violation,
-};
+use super::keys::{absent_keys, entry, tested_keys};
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
     analysis::rule::{definition::PolicyFlag, native::intended_key, options::Options},
@@ -25,17 +22,15 @@ const LOST_IDEMPOTENCE: [&str; 5] = [
 
 /// Reduces the findings about a producer's loss of idempotence to one. Findings of a rule whose severity the
 /// user set are kept.
-pub(super) fn merge_lost_idempotence(violations: &mut Vec<Violation>, options: &Options) {
+pub(super) fn merge_lost_idempotence(findings: &mut Vec<Finding>, options: &Options) {
     let rank = |finding: &Finding| {
         let position = LOST_IDEMPOTENCE.iter().position(|id| *id == finding.rule)?;
         if options.reports_in_snippets(finding) { None } else { Some(position) }
     };
-    let ranked: Vec<(usize, Finding)> = violations
-        .iter()
-        .filter_map(|Violation { finding, .. }| Some((rank(finding)?, finding.clone())))
-        .collect();
+    let ranked: Vec<(usize, Finding)> =
+        findings.iter().filter_map(|finding| Some((rank(finding)?, finding.clone()))).collect();
 
-    violations.retain_mut(|Violation { finding, .. }| {
+    findings.retain_mut(|finding| {
         let Some(own_rank) = rank(finding) else { return true };
         for (_, main) in ranked.iter().filter(|(rank, _)| *rank < own_rank) {
             let mut places = main.related.iter().map(|related| related.span).chain(main.span);

@@ -1,16 +1,11 @@
-//! Determines the evidence for a violation, and the highest severity that this evidence supports.
+//! Determines the evidence for a finding, and the highest severity that this evidence supports.
 
 use super::keys::{absent_keys, entries, keys_assumed_absent, tested_keys};
 use crate::{
     analysis::rule::Rule,
     analysis::{
         finding::{Finding, Outcome, Severity},
-        rule::{
-            advice::{Advice, Clause},
-            definition::PolicyFlag,
-            input::RuleInput,
-            native::intended_key,
-        },
+        rule::{definition::PolicyFlag, input::RuleInput, native::intended_key},
     },
     base::rule_id,
     base::text::join_and,
@@ -93,7 +88,7 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
 ///
 /// The finding assumes that some keys are unset, but the module may set them, so the help lists those keys. The fix
 /// is marked as unsafe, because it may override the module's values.
-pub(super) fn add_module_condition(finding: &mut Finding, advice: &mut Advice, input: &RuleInput<'_>) {
+pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
     let lacks_module = input.document.client().is_some_and(|client| client.lacks_only_module);
     if !lacks_module
         || Rule::reports_requirement(finding.rule)
@@ -104,7 +99,7 @@ pub(super) fn add_module_condition(finding: &mut Finding, advice: &mut Advice, i
     let keys: Vec<_> = keys_assumed_absent(finding, input.document).map(str::to_owned).collect();
     if !keys.is_empty() {
         let condition = format!("the application's own files were not read, and may set {}", join_and(&keys));
-        advice.add(Clause::Note(condition), finding);
+        finding.add_note(condition);
         if let Some(fix) = &mut finding.fix {
             fix.safe = false;
         }

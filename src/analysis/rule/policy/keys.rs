@@ -1,13 +1,14 @@
 //! Finds the settings, present or absent, that a finding depends on.
 
 use crate::{
-    analysis::finding::{Finding, Outcome},
-    analysis::rule::{
-        advice::{Advice, Removal},
-        certainty::DEFAULT_IDEMPOTENCE_RULES,
-        completeness::unprefixed_key,
-        definition::{GuaranteeRef, KeyRef, NativeRule, PolicyFlag, Predicate, rule},
-        display::display_key,
+    analysis::{
+        finding::{Finding, Outcome, Removal},
+        rule::{
+            certainty::DEFAULT_IDEMPOTENCE_RULES,
+            completeness::unprefixed_key,
+            definition::{GuaranteeRef, KeyRef, NativeRule, PolicyFlag, Predicate, rule},
+            display::display_key,
+        },
     },
     base::version::Version,
     input::document::{Document, Entry},
@@ -25,16 +26,12 @@ pub(super) fn entries<'a>(finding: &'a Finding, document: &'a Document) -> impl 
 }
 
 /// Returns a warning for a help that suggests removing a line, if an earlier file's value would then apply.
-pub(super) fn describe_restored_line(
-    finding: &Finding,
-    advice: &Advice,
-    document: &Document,
-) -> Option<String> {
+pub(super) fn describe_restored_line(finding: &Finding, document: &Document) -> Option<String> {
     // No fix removes such a line, so the help of a finding with a fix is about something else, such as quotes.
     if document.declared().is_none() || finding.fix.is_some() {
         return None;
     }
-    let removal = advice.removal?;
+    let removal = finding.advice.removal?;
     let is_named = |entry: &Entry<'_>| unprefixed_key(entry.key).map(Removal::Key) == Some(removal);
     let entry = entries(finding, document).find(is_named).or_else(|| entries(finding, document).next())?;
     let earlier = entry.setting()?.location()?.overridden.as_ref()?;

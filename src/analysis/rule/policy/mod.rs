@@ -1,4 +1,4 @@
-//! Decides which violations are reported, how severe they are, where they point and whether they have a fix.
+//! Decides which findings are reported, how severe they are, where they point and whether they have a fix.
 //!
 //! Rules assume that they see the whole configuration of a known client. The policy corrects for everything
 //! that makes this uncertain, and nothing else lowers a severity. A rule opts in to special treatment with
@@ -12,37 +12,24 @@
 
 mod anchor;
 mod consequences;
+mod downgrade;
 mod evidence;
 mod ignored_keys;
 mod keys;
 mod module_text;
 mod profiles;
 mod reasons;
-mod violation;
 
-use std::collections::HashMap;
-
-pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 pub(crate) use self::{
-    evidence::is_about_delivery,
-    ignored_keys::calls_line_ignored,
-    keys::keys_assumed_absent,
-    module_text::KeyInModule,
-    violation::{DowngradeReason, Violation},
+    downgrade::DowngradeReason, evidence::is_about_delivery, ignored_keys::calls_line_ignored,
+    keys::keys_assumed_absent, module_text::KeyInModule,
 };
-use super::{
-    advice::{Advice, AdviceTable, Clause},
-    collector::Collected,
-    definition::PolicyFlag,
-    input::RuleInput,
-    options::Options,
-    steps::effective_corrections,
-};
+pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
+use super::{definition::PolicyFlag, input::RuleInput, options::Options, steps::effective_corrections};
 use crate::{
-    analysis::finding::{Finding, Outcome, Severity},
-    base::source::Span,
+    analysis::finding::{Advice, Clause, Finding, Outcome, Severity},
     input::{
-        client::{Correction, EvidenceLevel, Inference},
+        client::{EvidenceLevel, Inference},
         document::Document,
     },
     kafka::Role,
@@ -50,20 +37,6 @@ use crate::{
 
 /// A predicate that decides whether to drop or downgrade a finding.
 type Reason = fn(&RuleInput<'_>, &Finding) -> bool;
-
-/// The private facts about the findings that the policy is working on.
-#[derive(Default)]
-struct Adjustments {
-    /// The reason why a finding's severity was lowered, by the finding's rule and place.
-    lowered: HashMap<(&'static str, Option<Span>), &'static str>,
-    advice: AdviceTable,
-}
-
-impl Adjustments {
-    fn new(advice: AdviceTable) -> Self {
-        Self { advice, ..Self::default() }
-    }
-}
 
 /// The policy's action on a finding. One that lowers the severity has the reason that `-v` prints.
 #[derive(Clone, Copy)]
@@ -145,113 +118,95 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
 ];
 
 /// Applies the policy to the findings of one client, or of one file that several clients share.
-pub(super) fn apply(collected: Collected, input: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
-    let Collected { mut findings, advice, corrections } = collected;
-    let mut adjustments = Adjustments::new(advice);
-
-    apply_actions(FILE_POLICY, &mut findings, input, options, &mut adjustments);
+pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: &Options) -> Vec<Finding> {
+    apply_actions(FILE_POLICY, &mut findings, input, options);
     for finding in &mut findings {
         defer_task_failure(finding);
     }
-    apply_actions(CLIENT_POLICY, &mut findings, input, options, &mut adjustments);
+    apply_actions(CLIENT_POLICY, &mut findings, input, options);
 
     if !findings.is_empty() && input.document.has_parse_error() {
         findings.retain(|finding| survives_syntax_error(finding, input.document));
     }
     consequences::drop_caused_by_misnamed_keys(&mut findings, input.document);
 
-    let mut violations = findings
-        .into_iter()
-        .map(|finding| {
-            finalize_finding(corrections.of(&finding), finding, input, None, options, &adjustments)
-        })
-        .filter(|violation| !violation.is_needless_question())
-        .collect();
-    consequences::merge_lost_idempotence(&mut violations, options);
-    violations
+    for finding in &mut findings {
+        finalize(finding, input, None, options);
+    }
+    findings.retain(|finding| !finding.is_needless_question());
+    consequences::merge_lost_idempotence(&mut findings, options);
+    findings
 }
 
 /// Applies the policy to the findings from comparing the client `subject` with `other`.
 pub(super) fn apply_to_pair(
-    Collected { mut findings, advice, corrections }: Collected,
+    mut findings: Vec<Finding>,
     subject: &RuleInput<'_>,
     other: &RuleInput<'_>,
     options: &Options,
-) -> Vec<Violation> {
+) -> Vec<Finding> {
     findings.retain(|finding| {
         !reasons::pair_depends_on_overridable_default(subject, other, finding)
             || options.reports_in_snippets(finding)
     });
     findings.retain(|finding| !reasons::client_is_switched_off(other, finding));
 
-    let mut adjustments = Adjustments::new(advice);
     for finding in &mut findings {
         if reasons::pair_uses_different_topics(subject, other, finding) {
-            Action::Info("the clients use different topics").perform(finding, options, &mut adjustments);
+            Action::Info("the clients use different topics").perform(finding, options);
         }
     }
-    apply_actions(CLIENT_POLICY, &mut findings, subject, options, &mut adjustments);
+    apply_actions(CLIENT_POLICY, &mut findings, subject, options);
+    for finding in &mut findings {
+        finalize(finding, subject, Some(other), options);
+    }
     findings
-        .into_iter()
-        .map(|finding| {
-            finalize_finding(corrections.of(&finding), finding, subject, Some(other), options, &adjustments)
-        })
-        .collect()
 }
 
 /// Applies the policy to findings from comparing a connector with its worker, or one Streams application with
 /// another.
 pub(super) fn apply_to_deployment(
-    Collected { mut findings, advice, corrections }: Collected,
+    mut findings: Vec<Finding>,
     input: &RuleInput<'_>,
     options: &Options,
-) -> Vec<Violation> {
-    let adjustments = Adjustments::new(advice);
+) -> Vec<Finding> {
     for finding in &mut findings {
         defer_task_failure(finding);
+        finalize(finding, input, None, options);
     }
-
     findings
-        .into_iter()
-        .map(|finding| {
-            finalize_finding(corrections.of(&finding), finding, input, None, options, &adjustments)
-        })
-        .collect()
 }
 
 /// Applies the policy to the finding of a pipeline's consumer. Its row has decided that the finding holds, so only the
 /// evidence can lower it.
 pub(in crate::analysis) fn apply_to_pipeline_reader(
-    finding: Finding,
-    advice: AdviceTable,
-    corrections: &[Correction],
+    finding: &mut Finding,
     input: &RuleInput<'_>,
     options: &Options,
-) -> Violation {
-    finalize_finding(corrections, finding, input, None, options, &Adjustments::new(advice))
+) {
+    finalize(finding, input, None, options);
 }
 
 /// Applies the policy to a requirement finding. The severity never drops below warning, because weak evidence
 /// does not prove that the requirement is met.
 pub(in crate::analysis) fn apply_to_requirement(
-    finding: Finding,
-    corrections: &[Correction],
+    finding: &mut Finding,
     input: &RuleInput<'_>,
     options: &Options,
-) -> Violation {
+) {
     let original = finding.severity;
-    let mut violation = finalize_finding(corrections, finding, input, None, options, &Adjustments::default());
-    violation.finding.severity = violation.finding.severity.max(Severity::Warning);
-    violation.lowered.take_if(|_| violation.finding.severity >= original);
-    violation
+    finalize(finding, input, None, options);
+    finding.severity = finding.severity.max(Severity::Warning);
+    if finding.severity >= original {
+        finding.lowered = None;
+    }
 }
 
-/// Keeps a violation only if the Java client (`as_java`) has one for the same key, and uses the lower of the
+/// Keeps a finding only if the Java client (`as_java`) has one for the same key, and uses the lower of the
 /// two severities.
-pub(super) fn intersect_with_java_violations(violations: &mut Vec<Violation>, as_java: &[Violation]) {
-    violations.retain_mut(|Violation { finding, .. }| {
-        let same =
-            as_java.iter().map(|java| &java.finding).filter(|java| java.keys.first() == finding.keys.first());
+pub(super) fn intersect_with_java_findings(findings: &mut Vec<Finding>, as_java: &[Finding]) {
+    findings.retain_mut(|finding| {
+        let same = as_java.iter().filter(|java| java.keys.first() == finding.keys.first());
         same.map(|java| java.severity)
             .max()
             .inspect(|java| finding.severity = finding.severity.min(*java))
@@ -276,26 +231,24 @@ fn defer_task_failure(finding: &mut Finding) {
 }
 
 /// Limits a finding's severity and fix according to its evidence, gives it a location, and applies severity
-/// overrides. The violation keeps those of the finding's `corrections` that change the client.
-fn finalize_finding(
-    corrections: &[Correction],
-    mut finding: Finding,
+/// overrides. The finding keeps those of the finding's `corrections` that change the client.
+fn finalize(
+    finding: &mut Finding,
     input: &RuleInput<'_>,
     partner: Option<&RuleInput<'_>>,
     options: &Options,
-    adjustments: &Adjustments,
-) -> Violation {
-    let mut advice = adjustments.advice.get(&finding);
-    let client_evidence = evidence::evidence_for(input, &finding);
+) {
+    let client_evidence = evidence::evidence_for(input, finding);
     let evidence = partner
-        .map_or(client_evidence, |partner| client_evidence.max(evidence::evidence_for(partner, &finding)));
+        .map_or(client_evidence, |partner| client_evidence.max(evidence::evidence_for(partner, finding)));
 
     // Limit the severity and the fix to what the evidence supports.
-    let highest = evidence::highest_severity(evidence, &finding);
-    let by_evidence = (finding.severity > highest).then(|| evidence::describe_doubt(evidence));
-    let lowered = by_evidence.or_else(|| adjustments.lowered.get(&(finding.rule, finding.span)).copied());
+    let highest = evidence::highest_severity(evidence, finding);
+    if finding.severity > highest {
+        finding.lowered = Some(evidence::describe_doubt(evidence));
+    }
     // This note depends on the fix, so it is made before the fix may be removed.
-    let restored = keys::describe_restored_line(&finding, &advice, input.document);
+    let restored = keys::describe_restored_line(finding, input.document);
     let is_observed = evidence == EvidenceLevel::Observed;
     let is_limited = !is_observed && (finding.fix.is_some() || finding.severity > highest);
     if !is_observed {
@@ -306,7 +259,7 @@ fn finalize_finding(
     // Tell the user what is uncertain.
     let doubt = match client_evidence {
         EvidenceLevel::Inferred(Inference::OpenLayer) => PolicyFlag::SingleCause
-            .applies_to(&finding)
+            .applies_to(finding)
             .then(|| "settings that were not read may override this".to_owned()),
         // One role would hide the file's other client.
         EvidenceLevel::Inferred(_) if input.role == Role::Shared && !input.is_undecided => None,
@@ -318,20 +271,21 @@ fn finalize_finding(
         _ => None,
     };
     for note in doubt.into_iter().chain(restored) {
-        advice.add(Clause::Note(note), &mut finding);
+        finding.add_note(note);
     }
-    evidence::add_module_condition(&mut finding, &mut advice, input);
+    evidence::add_module_condition(finding, input);
 
-    if finding.file == input.id && profiles::fix_affects_other_profiles(&finding, input.document) {
+    if finding.file == input.id && profiles::fix_affects_other_profiles(finding, input.document) {
         finding.fix = None;
     }
-    anchor::assign_location(&mut finding, input);
+    anchor::assign_location(finding, input);
     if let Some((_, severity)) = options.severities.iter().rfind(|(rule, _)| rule.id == finding.rule) {
         finding.severity = *severity;
     }
 
-    let corrections = effective_corrections(corrections, input, finding.clients);
-    Violation { advice, lowered, corrections, ..Violation::new(finding, evidence) }
+    finding.corrections = effective_corrections(&finding.corrections, input, finding.clients);
+    finding.evidence = evidence;
+    finding.client = input.client;
 }
 
 fn apply_actions(
@@ -339,18 +293,15 @@ fn apply_actions(
     findings: &mut Vec<Finding>,
     input: &RuleInput<'_>,
     options: &Options,
-    adjustments: &mut Adjustments,
 ) {
     findings.retain_mut(|finding| {
-        policy
-            .iter()
-            .all(|(reason, action)| !reason(input, finding) || action.perform(finding, options, adjustments))
+        policy.iter().all(|(reason, action)| !reason(input, finding) || action.perform(finding, options))
     });
 }
 
 impl Action {
     /// Applies this action to a finding, and returns whether the finding is kept.
-    fn perform(self, finding: &mut Finding, options: &Options, adjustments: &mut Adjustments) -> bool {
+    fn perform(self, finding: &mut Finding, options: &Options) -> bool {
         let (highest, reason) = match self {
             Self::Drop => return false,
             Self::RemoveFix => {
@@ -359,11 +310,11 @@ impl Action {
             }
             Self::Advise(help) => {
                 finding.fix = None;
-                adjustments.advice.set(Advice::new(help), finding);
+                finding.advice = Advice::new(help);
                 return true;
             }
             Self::Caution(cost) => {
-                adjustments.advice.add(Clause::Caution(cost.into()), finding);
+                finding.advise(Clause::Caution(cost.into()));
                 return true;
             }
             Self::DropByDefault => return options.reports_in_snippets(finding),
@@ -374,7 +325,7 @@ impl Action {
 
         if finding.severity > highest {
             finding.severity = highest;
-            adjustments.lowered.insert((finding.rule, finding.span), reason);
+            finding.lowered = Some(reason);
         }
         true
     }

@@ -1,12 +1,11 @@
 //! Weighs what the rest of a client's module says about a finding: code may read its key, or a file may supply its login.
 
 use super::{
+    downgrade::DowngradeReason,
     ignored_keys::{calls_key_unread, concerns_delivery_or_security},
-    violation::{DowngradeReason, Violation},
 };
 use crate::{
-    analysis::finding::{Outcome, Severity},
-    analysis::rule::advice::Clause,
+    analysis::finding::{Clause, Finding, Outcome, Severity},
     base::{rule_id, version::VersionSet},
     input::evidence::lookups::KeyUse,
     kafka::Role,
@@ -21,36 +20,32 @@ pub(crate) struct KeyInModule {
     pub(crate) reaches_client: bool,
 }
 
-impl Violation {
+impl Finding {
     /// Returns the key that no client reads, if the application's own code may read it instead.
     pub(crate) fn key_that_code_may_read(&self) -> Option<&str> {
-        let finding = &self.finding;
-        let is_read_only_by_kafka = matches!(
-            finding.role(),
-            Role::Broker | Role::ConnectWorker | Role::Connector | Role::MirrorMaker
-        );
-        if is_read_only_by_kafka || !calls_key_unread(finding) {
+        let is_read_only_by_kafka =
+            matches!(self.role(), Role::Broker | Role::ConnectWorker | Role::Connector | Role::MirrorMaker);
+        if is_read_only_by_kafka || !calls_key_unread(self) {
             return None;
         }
-        finding.keys.first().map(String::as_str)
+        self.keys.first().map(String::as_str)
     }
 
     /// Returns whether the finding stands although code uses its key. If so, it loses its fix, and may be lowered.
     pub(crate) fn stands_despite(&mut self, usage: &KeyInModule) -> bool {
-        if self.finding.fix.take().is_some() {
+        if self.fix.take().is_some() {
             self.advise(Clause::Caution(format!("{} uses this key, so change it there too", usage.reader)));
         }
 
-        let finding = &self.finding;
         if usage.key_use == KeyUse::Copied {
             return true;
         }
         // Other libraries reject an unknown key. The Java client only misses the intended one, which code may set.
-        let fails_to_start = finding.outcome == Outcome::RefusesToStart;
-        if fails_to_start && !finding.clients.overlaps(VersionSet::ALL) {
+        let fails_to_start = self.outcome == Outcome::RefusesToStart;
+        if fails_to_start && !self.clients.overlaps(VersionSet::ALL) {
             return true;
         }
-        let is_costly = fails_to_start || concerns_delivery_or_security(finding);
+        let is_costly = fails_to_start || concerns_delivery_or_security(self);
         if usage.key_use == KeyUse::LookedUp {
             return is_costly && usage.reaches_client;
         }
@@ -62,6 +57,6 @@ impl Violation {
 
     /// Whether a JAAS file in the module would lower the finding.
     pub(crate) fn lacks_login(&self) -> bool {
-        self.finding.rule == rule_id::JAAS_CONFIG_MISSING && self.finding.severity > Severity::Info
+        self.rule == rule_id::JAAS_CONFIG_MISSING && self.severity > Severity::Info
     }
 }

@@ -1,7 +1,7 @@
 //! Says how a consumer commits its offsets once auto-commit is off.
 
-use super::step::RemainingStep;
 use crate::{
+    analysis::finding::RemainingStep,
     base::version::Family,
     input::{
         client::{FrameworkCommits, LayeredClient, MANUAL_ACK_MODES},

@@ -2,11 +2,9 @@
 
 use std::collections::HashSet;
 
-use super::{
-    commits::{is_created_by_factory_call, step_to_commit},
-    step::RemainingStep,
-};
+use super::commits::{is_created_by_factory_call, step_to_commit};
 use crate::{
+    analysis::finding::RemainingStep,
     base::source::Source,
     input::{
         document::{ClientKind, Document, Host},

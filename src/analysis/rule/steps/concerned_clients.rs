@@ -1,12 +1,10 @@
 //! Chooses the steps that remain for the clients which a piece of advice concerns, and adds them to its finding.
 
-use super::{commits::step_to_commit, compliance::ClientPart, step::RemainingStep};
+use super::{commits::step_to_commit, compliance::ClientPart};
 use crate::{
-    analysis::finding::Finding,
-    analysis::rule::{
-        advice::Clause,
-        definition::{PolicyFlag, Rule},
-        policy::Violation,
+    analysis::{
+        finding::{Clause, Finding, RemainingStep},
+        rule::definition::{PolicyFlag, Rule},
     },
     base::sort::sorted_unique,
     input::client::Effect,
@@ -77,33 +75,27 @@ impl<'a> ConcernedClients<'a> {
     }
 }
 
-impl Violation {
+impl Finding {
     /// Removes a fix that would leave a consumer without any commit.
     pub(crate) fn withhold_fix_without_commits(&mut self, clients: &ConcernedClients<'_>) {
         let disables_auto_commit = self
             .corrections
             .iter()
             .any(|correction| correction.is_in_fix && correction.effect == Effect::AutoCommitOff);
-        if self.finding.fix.is_none() || !disables_auto_commit {
+        if self.fix.is_none() || !disables_auto_commit {
             return;
         }
 
         // It may be unknown whether the consumers commit. An ordinary rule then keeps its fix, which says that the
         // code must commit. A requirement loses its fix, because the requirement would simply pass afterwards.
-        if !clients.all_commit().unwrap_or(!Rule::reports_requirement(self.finding.rule)) {
+        if !clients.all_commit().unwrap_or(!Rule::reports_requirement(self.rule)) {
             self.advise(Clause::NoFix("this consumer was not seen to commit its offsets"));
         }
     }
 
-    /// Returns the finding with its remaining steps, for a caller that sees only one client.
-    pub(crate) fn into_finding(mut self, client: ClientPart<'_>) -> Finding {
-        self.name_remaining_steps(&ConcernedClients::only(client));
-        self.finding
-    }
-
     /// Adds each remaining step to the help and to the title of the fix.
     pub(crate) fn name_remaining_steps(&mut self, clients: &ConcernedClients<'_>) {
-        let doubts_calls = PolicyFlag::OffsetsInTransaction.applies_to(&self.finding);
+        let doubts_calls = PolicyFlag::OffsetsInTransaction.applies_to(self);
         let steps = |only_of_fix: bool| {
             let mut steps = Vec::new();
             for correction in
@@ -123,8 +115,8 @@ impl Violation {
         let of_fix = steps(true);
         let of_help = steps(false);
 
-        for step in of_fix {
-            self.advice.add_after_edit(Clause::Step(step), &mut self.finding);
+        if let Some(fix) = &mut self.fix {
+            fix.steps.extend(of_fix.into_iter().map(Clause::Step));
         }
         for step in of_help {
             self.advise(Clause::Step(step));

@@ -7,15 +7,12 @@
 //! 1. A rule or a reader records the intended key and value as a `Correction`.
 //! 2. `effects` keeps the corrections that change what the client runs with today.
 //! 3. `commits` says how a consumer commits, and `compliance` what its code is seen to do already.
-//! 4. `concerned_clients` chooses the steps that are left, and `step` words them.
+//! 4. `concerned_clients` chooses the steps that are left, and `RemainingStep` words them.
 
 mod commits;
 mod compliance;
 mod concerned_clients;
 mod effects;
-mod step;
 
 pub(super) use self::{commits::is_manual_ack_mode, effects::effective_corrections};
-pub(crate) use self::{
-    commits::step_to_commit, compliance::ClientPart, concerned_clients::ConcernedClients, step::RemainingStep,
-};
+pub(crate) use self::{commits::step_to_commit, compliance::ClientPart, concerned_clients::ConcernedClients};

@@ -12,16 +12,16 @@ use super::{
     rows::{Writer, WriterTest, clients_of, has_boundary_rule},
 };
 use crate::{
-    analysis::rows::{ListedClient, ListedGuarantee, Requirement, borrowed_rows_to_show},
-    analysis::rule::{ConcernedClients, RemainingStep, rejects_override},
+    analysis::{
+        finding::{ClientId, RemainingStep},
+        rows::{ListedClient, ListedGuarantee, Requirement, borrowed_rows_to_show},
+        rule::{ConcernedClients, rejects_override},
+    },
     base::{
         sort::{group_by_key, sorted_unique},
         stage::Stage,
     },
-    engine::lint::{
-        load::{inventory::Inventory, loaded::ClientId},
-        request::lookup::Lookup,
-    },
+    engine::lint::{load::inventory::Inventory, request::lookup::Lookup},
     input::{
         client::{Effect, EvidenceLevel},
         layout::is_source_code,

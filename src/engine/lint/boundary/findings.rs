@@ -5,31 +5,23 @@ use std::collections::{BTreeMap, HashMap};
 use super::rows::{Writer, WriterTest, clients_of};
 use crate::{
     analysis::{
-        finding::{FileId, Finding, Related},
+        finding::{Clause, ClientId, FileId, Finding, Related},
         rows::{ListedClient, report_uncommitted_reads},
-        rule::{Clause, Violation},
     },
     engine::lint::{
-        load::{inventory::Inventory, loaded::ClientId},
+        load::inventory::Inventory,
         rules::{assumptions::Assumptions, context::Context},
     },
     input::{client::EvidenceLevel, document::Host},
     kafka::{DeliveryGuarantee::ReadCommitted, key},
 };
 
-/// The finding of a reader that lacks `read-committed`. File ids are indices into the inventory.
-pub(crate) struct ReaderFinding {
-    pub(crate) violation: Violation,
-    /// Whether a requested file affects any client of the pipeline.
-    pub(crate) is_affected: bool,
-}
-
 pub(super) struct ReaderFindings<'a> {
     inventory: &'a Inventory,
     context: &'a Context,
     assumptions: &'a Assumptions<'a>,
     writer_test: &'a WriterTest<'a>,
-    by_client: BTreeMap<ClientId, ReaderFinding>,
+    by_client: BTreeMap<ClientId, Finding>,
     /// The readers that do not set the key, by the id that they have in all environments.
     with_default: HashMap<String, Vec<ClientId>>,
 }
@@ -64,18 +56,18 @@ impl<'a> ReaderFindings<'a> {
             self.context.target(&file.task, &file.rule_input(id.file), file.task.applied.clients);
         target.is_test |= writer.row.evidence == EvidenceLevel::Test;
         let options = self.context.options(&file.task);
-        let Some(mut violation) = report_uncommitted_reads(&target, &options, reader, self.describe(writer))
+        let Some(mut finding) = report_uncommitted_reads(&target, &options, reader, self.describe(writer))
         else {
             return;
         };
 
-        self.point_to_writer(&mut violation.finding, writer);
+        self.point_to_writer(&mut finding, writer);
         if writer.is_by_window {
             let way_out = "if that producer no longer uses transactions, remove its saved window instead";
-            violation.advise(Clause::Note(way_out.into()));
+            finding.advise(Clause::Note(way_out.into()));
         }
-        self.assumptions.downgrade_if_handled_in_code(&mut violation);
-        self.by_client.insert(id, ReaderFinding { violation, is_affected });
+        self.assumptions.downgrade_if_handled_in_code(&mut finding);
+        self.by_client.insert(id, Finding { client: id, is_affected, ..finding });
 
         let has_line = reader.cell(ReadCommitted).is_some_and(|cell| cell.as_written().location.is_some());
         if !has_line && !reader.identity.is_declared {
@@ -113,7 +105,7 @@ impl<'a> ReaderFindings<'a> {
         finding.related.extend(span.map(|span| Related { file, span, message: message.into() }));
     }
 
-    pub(super) fn finish(mut self) -> BTreeMap<ClientId, ReaderFinding> {
+    pub(super) fn finish(mut self) -> BTreeMap<ClientId, Finding> {
         self.move_defaults_to_base_environment();
         self.keep_one_for_loaded_files();
         self.by_client
@@ -128,10 +120,11 @@ impl<'a> ReaderFindings<'a> {
         };
         for clients in self.with_default.values() {
             let Some(base) = clients.iter().find(is_base) else { continue };
-            let shared = self.by_client[base].violation.clone();
+            let shared = self.by_client[base].clone();
             for id in clients.iter().filter(|id| !is_base(id)) {
                 if let Some(in_variant) = self.by_client.get_mut(id) {
-                    in_variant.violation = Violation { client: id.part, ..shared.clone() };
+                    *in_variant =
+                        Finding { client: *id, is_affected: in_variant.is_affected, ..shared.clone() };
                 }
             }
         }
@@ -151,7 +144,7 @@ impl<'a> ReaderFindings<'a> {
             for file in loaded_files.filter(|file| files[*file].plain_role(0).is_some()) {
                 let loaded = ClientId { file, part: 0 };
                 let Some(in_file) = self.by_client.get(&loaded) else { continue };
-                let is_file_kept = in_file.violation.finding.severity >= in_code.violation.finding.severity;
+                let is_file_kept = in_file.severity >= in_code.severity;
                 repeats.push(if is_file_kept { *id } else { loaded });
             }
         }

@@ -7,14 +7,12 @@ use std::{
 
 use super::rows::clients_of;
 use crate::{
-    analysis::rows::{ListedClient, merge_branches, rows_to_show},
+    analysis::{
+        finding::ClientId,
+        rows::{ListedClient, merge_branches, rows_to_show},
+    },
     engine::lint::{
-        load::{
-            inventory::Inventory,
-            loaded::{ClientId, LoadedFile},
-            pipeline_members::ClientIndex,
-            redundant_rows,
-        },
+        load::{inventory::Inventory, loaded::LoadedFile, pipeline_members::ClientIndex, redundant_rows},
         parallel,
         request::pipelines::ResolvedPipeline,
         rules::{context::Context, gate::list_every_client},

@@ -4,17 +4,20 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::{
     environments::Environments,
-    findings::{ReaderFinding, ReaderFindings},
+    findings::ReaderFindings,
     members::MemberFiles,
     rows::{Writer, WriterTest, clients_of, has_boundary_rule},
     warnings,
 };
 use crate::{
-    analysis::rows::{ListedClient, ListedGuarantee},
+    analysis::{
+        finding::{ClientId, Finding},
+        rows::{ListedClient, ListedGuarantee},
+    },
     engine::lint::{
         load::{
             inventory::Inventory,
-            loaded::{ClientId, Interest, LoadedFile},
+            loaded::{Interest, LoadedFile},
         },
         request::{
             lookup::Lookup,
@@ -28,7 +31,7 @@ use crate::{
 /// The results of comparing the clients of a run's pipelines.
 #[derive(Default)]
 pub(crate) struct BoundaryResults {
-    pub(crate) findings: BTreeMap<ClientId, ReaderFinding>,
+    pub(crate) findings: BTreeMap<ClientId, Finding>,
     /// The warnings about the files and readers that could not be compared.
     pub(crate) warnings: Vec<String>,
     /// The notes for `-v`, about the pipelines that may have a writer.

@@ -4,15 +4,13 @@ use std::{collections::HashMap, sync::Arc};
 
 use crate::{
     analysis::{
+        finding::{ClientId, ClientKey},
         rows::ListedClient,
-        rule::{ClientKey, rule},
+        rule::rule,
     },
     base::rule_id,
     engine::{
-        lint::load::{
-            inventory::Inventory,
-            loaded::{ClientId, LoadedFile},
-        },
+        lint::load::{inventory::Inventory, loaded::LoadedFile},
         window::{Participant, is_writer, participants_of},
     },
     kafka::DeliveryGuarantee,

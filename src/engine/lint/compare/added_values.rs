@@ -15,13 +15,12 @@ use super::{
 };
 use crate::{
     analysis::{
-        finding::Finding,
+        finding::{Advice, Finding, Shortfall},
         rows::{ListedClient, ListedGuarantee, deciding_lines::WeakLine},
         rule::{
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
-            shortfall::Shortfall,
         },
     },
     base::{
@@ -221,11 +220,11 @@ fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut
         keys: Vec::from_iter(weakening.setting.split('=').next().map(str::to_owned)),
         roles: vec![role],
         clients: report.releases_of(file),
-        help: None,
+        advice: Advice::new(UNDO_LINE),
         ..engine_finding(FileRule::GuaranteeLost, file, Some(*span), &details)
     };
 
     let value = Some(weakening.setting.clone());
     let shortfall = Shortfall { is_set: true, is_certain: true, value, ..Shortfall::default() };
-    report.add(finding, &[], UNDO_LINE, shortfall);
+    report.add(Finding { shortfall: Some(Box::new(shortfall)), ..finding }, &[]);
 }

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
+        finding::{Advice, FileId, Finding, Shortfall},
         report::GateNotice,
         rows::{
             ListedGuarantee,
@@ -22,7 +22,6 @@ use crate::{
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
-            shortfall::Shortfall,
         },
     },
     base::{
@@ -426,12 +425,13 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     let Some((file, span)) = accepted.or_else(|| first.place(report)) else { return };
 
     let is_written = first.is_certain() && now.answers(first.change.guarantee).only_written() == Some(false);
+    let reason = first.reason_with_deletion() + &describe_others(losses);
     let details = Details {
         variant: Some(if first.is_certain() { Variant::Lost } else { Variant::Unknown }),
         ..Details::new([
             (Argument::Client, describe_client(losses)),
             (Argument::Accepted, describe_guarantees(losses) + if is_written { " as written" } else { "" }),
-            (Argument::Fault, first.reason_with_deletion() + &describe_others(losses)),
+            (Argument::Fault, reason.clone()),
             (Argument::Instead, describe_effect(first.change.guarantee).into()),
         ])
     };
@@ -440,7 +440,6 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         keys: Vec::from_iter(cell.map(|cell| cell.answer.key.name().to_owned())),
         roles: Vec::from_iter(before.role),
         clients: if now.releases.is_empty() { before.releases } else { now.releases },
-        help: None,
         ..engine_finding(FileRule::GuaranteeLost, file, span, &details)
     };
 
@@ -448,18 +447,9 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     if first.line().is_none() && (now.call.is_none() || first.change.deleted_line().is_some()) {
         finding.label = None;
     }
-    if client.is_removed {
-        let service = before.identity.service.escape_debug();
-        finding.message = format!("if {service} still runs, {}", finding.message);
-        let source = report.source(file);
-        let line = span.map_or(1, |span| source.line_at(span.start));
-        let comment = format!("# ackward: ignore[guarantee-lost] {service} is retired");
-        let help =
-            format!("restore the file of {service}, or add `{comment}` above {}:{line}", source.name());
-        finding.help = Some(help.into());
-    }
 
     let mut shortfall = cell.map(|cell| Shortfall::of_loss(&cell.answer)).unwrap_or_default();
+    shortfall.loss_reason = Some(reason);
     if now.identity.rendered.is_some() {
         shortfall.environments = sorted_unique(now.environments.clone());
     }
@@ -467,6 +457,22 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         let others = describe_others(losses);
         let change = describe_release_change(before, now);
         shortfall.release_note = change.map(|change| format!("this finding is new because {change}{others}"));
+    }
+
+    finding.shortfall = Some(Box::new(shortfall));
+
+    let rows: Vec<_> = losses.iter().map(|loss| &loss.change.client.now).collect();
+    if client.is_removed {
+        let service = before.identity.service.escape_debug();
+        finding.message.assume(format!("{service} still runs"));
+        let source = report.source(file);
+        let line = span.map_or(1, |span| source.line_at(span.start));
+        let comment = format!("# ackward: ignore[guarantee-lost] {service} is retired");
+        finding.advice = Advice::new(format!(
+            "restore the file of {service}, or add `{comment}` above {}:{line}",
+            source.name()
+        ));
+        return report.add_with_own_help(finding, &rows);
     }
 
     // The deleted line may have moved to a file that the client loads. A plain file does not show what else is loaded.
@@ -482,8 +488,8 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         );
     }
 
-    let rows: Vec<_> = losses.iter().map(|loss| &loss.change.client.now).collect();
-    report.add(finding, &rows, &remedy, shortfall);
+    finding.advice = Advice::new(remedy);
+    report.add(finding, &rows);
 }
 
 /// Returns the reason for an answer. A derived value must not look like a line of the change.

@@ -25,7 +25,7 @@ pub(super) fn deleted_logins(
         finding.rule == rule_id::JAAS_CONFIG_MISSING && finding.severity == Severity::Info
     };
     let findings = now.run.report.findings.iter().filter(is_lowered);
-    let subjects = findings.filter_map(|finding| now.subjects.get(&finding.file)?.get(finding));
+    let subjects = findings.filter_map(|finding| finding.subject.as_deref());
     let without_login: HashSet<_> = subjects.flat_map(|subject| &subject.clients).collect();
     let affected = pairs.iter().filter(|[_, row]| without_login.contains(&row.identity));
 

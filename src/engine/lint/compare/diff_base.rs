@@ -14,7 +14,7 @@ use super::{
     changes::{Base, Changes},
     client_pairs::{Pairing, pair_revisions},
     guarantee_changes::{ChangedClient, compare},
-    newly_failing::Uncovered,
+    newly_failing,
     old_findings::{find_old, name_new_environments},
     opt_outs::remove_opt_outs,
     placeholder_reasons::void_new_placeholders,
@@ -29,10 +29,7 @@ use crate::{
     base::text::join_and,
     engine::lint::{
         Check, Error, NoNotices, Notices,
-        pass::{
-            run::{Pass, Run},
-            subjects::Subjects,
-        },
+        pass::run::{Pass, Run},
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
         rules::context::Context,
     },
@@ -78,10 +75,10 @@ pub(crate) fn apply(
     let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
 
     void_new_placeholders(&mut pass.run.report, &files);
-    remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report);
-    remove_steps_for_restored_names(pairs, &pass.subjects, &mut pass.run.report);
+    remove_opt_outs(pairs, &mut pass.run.report);
+    remove_steps_for_restored_names(pairs, &mut pass.run.report);
 
-    let mut old_findings = OldFindings { baselines, request, uncovered: Uncovered::default() };
+    let mut old_findings = OldFindings { baselines, request };
     for base in &bases {
         let is_old = find_old(base.pass, pass, &BTreeMap::new(), base.pairing);
         old_findings.suppress(base.pass, is_old, &mut pass.run, notices);
@@ -93,12 +90,12 @@ pub(crate) fn apply(
     }
     let uncompared = UncomparedRenders::find(&history, &old, pass);
 
-    name_new_environments(pairs, &pass.subjects, &mut pass.run.report);
-    splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
+    name_new_environments(pairs, &mut pass.run.report);
+    splits.excuse_early_copies(&mut pass.run.report);
 
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
     for (index, change) in findings_of_new_releases(pairs, &lines, pass, context) {
-        pass.run.report.add_note(index, format!("this finding is new because {change}"));
+        pass.run.report.findings[index].add_note(format!("this finding is new because {change}"));
     }
 
     let inherited = merged.as_ref().map(OtherParent::pairs_since_fork).unwrap_or_default();
@@ -112,7 +109,7 @@ pub(crate) fn apply(
     pass.run.report.sort();
 
     let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
-    Ok(Comparison { uncovered: old_findings.uncovered, values, bases, ..comparison })
+    Ok(Comparison { values, bases, ..comparison })
 }
 
 /// Whether `revision` is the current commit by another name than `HEAD`, with the same files. Its user expected a change.
@@ -136,7 +133,7 @@ pub(crate) fn prepare_fixes(
     pass: &mut Pass,
 ) -> Result<(), Error> {
     // Almost no run has such a fix, so almost none checks its base twice.
-    if !pass.subjects.values().any(Subjects::has_corrected_group) {
+    if pass.run.report.findings.iter().all(|finding| finding.corrected_group().is_none()) {
         return Ok(());
     }
 
@@ -145,7 +142,7 @@ pub(crate) fn prepare_fixes(
     let Some(old) = history.check_if_changed(&commit, &pass.run, &mut NoNotices)? else { return Ok(()) };
 
     let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames).pairs;
-    remove_steps_for_restored_names(&pairs, &pass.subjects, &mut pass.run.report);
+    remove_steps_for_restored_names(&pairs, &mut pass.run.report);
     Ok(())
 }
 
@@ -194,13 +191,12 @@ impl OtherParent {
 struct OldFindings<'a> {
     baselines: &'a Baselines,
     request: &'a FileRequest,
-    uncovered: Uncovered,
 }
 
 impl OldFindings<'_> {
     /// Suppresses each finding of `run` that `is_old` marks, unless it would now make a plain run fail.
     fn suppress(&mut self, base: &BasePass, mut is_old: Vec<bool>, run: &mut Run, notices: &mut dyn Notices) {
-        self.uncovered.reopen(self.baselines, base, &self.request.lookup, run, &mut is_old);
+        newly_failing::reopen(self.baselines, base, &self.request.lookup, run, &mut is_old);
         Baseline::suppress(&mut run.report, &is_old);
         note_comparison(&base.commit, base.uses_current_config, notices);
     }

@@ -74,8 +74,7 @@ pub(super) fn newly_accepted(
         return Vec::new();
     }
     let expired = expired_comments(document.source(), suppress::all_comments(document), old, removed);
-    let (_, accepted) =
-        suppress::silence_except(document, file, findings, &expired.comments, &|_| Vec::new());
+    let (_, accepted) = suppress::silence_except(document, file, findings, &expired.comments);
     accepted
 }
 

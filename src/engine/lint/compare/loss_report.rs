@@ -12,15 +12,14 @@ use super::{
 };
 use crate::{
     analysis::{
-        finding::{FileId, Finding, Outcome, Severity},
-        report::{FindingKey, GateNotice},
+        finding::{FileId, Finding, Outcome, Severity, Threshold},
+        report::GateNotice,
         rows::ListedClient,
         rule::{
-            Advice, Rule,
+            Rule,
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
-            shortfall::Shortfall,
         },
         suppress::{self, Suppressed, SuppressedBy},
     },
@@ -34,9 +33,11 @@ use crate::{
         pass::{finding_settings::FindingSettings, run::Pass},
         request::task::Task,
     },
-    input::document::ClientIdentity,
-    input::evidence::{guarantee_key, squash},
-    input::layout::is_source_code,
+    input::{
+        document::ClientIdentity,
+        evidence::{guarantee_key, squash},
+        layout::is_source_code,
+    },
     kafka::KeyId,
 };
 
@@ -47,9 +48,8 @@ pub(super) const UNDO_LINE: &str = "undo the change of this line";
 pub(super) struct LossReport<'a> {
     pass: &'a mut Pass,
     ids: HashMap<String, FileId>,
-    findings: Vec<Finding>,
-    /// The settings of the clients that each loss is about.
-    settings: HashMap<(FileId, FindingKey), FindingSettings>,
+    /// Each finding with the settings of the clients that it is about, if there are any.
+    findings: Vec<(Finding, Option<FindingSettings>)>,
     pub(super) notices: Vec<GateNotice>,
     /// The file and line of each finding.
     lines: HashSet<(FileId, usize)>,
@@ -74,7 +74,7 @@ impl<'a> LossReport<'a> {
         let excused = excused_by_comments(&report.suppressed);
         let reported = report.findings.iter().map(|finding| (finding, false));
         for (finding, is_excused) in reported.chain(excused.map(|finding| (finding, true))) {
-            let subject = pass.subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
+            let subject = finding.subject.as_deref();
             for client in subject.into_iter().flat_map(|subject| &subject.clients) {
                 by_client
                     .entry(client.clone())
@@ -87,7 +87,6 @@ impl<'a> LossReport<'a> {
             pass,
             ids,
             findings: Vec::new(),
-            settings: HashMap::new(),
             notices: Vec::new(),
             lines: HashSet::new(),
             explained: HashSet::new(),
@@ -136,8 +135,7 @@ impl<'a> LossReport<'a> {
             let document = &self.pass.run.report.file(*file).document;
             let expired = expired_comments(document.source(), suppress::loss_comments(document), old, &[]);
             let loss = vec![any_loss_in(*file)];
-            let (reported, _) =
-                suppress::silence_except(document, *file, loss, &expired.comments, &|_| Vec::new());
+            let (reported, _) = suppress::silence_except(document, *file, loss, &expired.comments);
             reported.is_empty()
         };
         let own_files = row.declared.iter().flat_map(|client| client.own_files().rev());
@@ -180,23 +178,20 @@ impl<'a> LossReport<'a> {
     /// Removes the finding that a client does not fit its saved window.
     pub(super) fn remove_misfit(&mut self, row: &ListedClient) {
         let misfit = Rule::of(FileRule::TransactionTimeoutDoesNotFit).id;
-        let Pass { run, subjects, .. } = &mut *self.pass;
         let is_about_row = |finding: &Finding| {
-            let subject = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
-            subject.is_some_and(|subject| subject.clients.contains(&row.identity))
+            finding.subject.as_ref().is_some_and(|subject| subject.clients.contains(&row.identity))
         };
-        run.report.findings.retain(|finding| finding.rule != misfit || !is_about_row(finding));
+        self.pass.run.report.findings.retain(|finding| finding.rule != misfit || !is_about_row(finding));
     }
 
     /// Returns the place at which a rule or a requirement reports a client's setting, even if a comment excuses it.
     pub(super) fn place_of_mistake(&self, row: &ListedClient, key: KeyId) -> Option<(FileId, Option<Span>)> {
-        let report = &self.pass.run.report;
         let about_key = self.findings_about(row).map(|entry| &entry.finding).filter(|finding| {
             finding.outcome == Outcome::WeakerGuarantee
                 && finding.keys.iter().any(|name| squash(name).ends_with(&squash(key.name())))
         });
         about_key
-            .min_by_key(|finding| (report.shortfall(finding).is_none(), finding.rule))
+            .min_by_key(|finding| (finding.shortfall.as_deref().is_none(), finding.rule))
             .map(|finding| (finding.file, finding.span))
     }
 
@@ -236,8 +231,9 @@ impl<'a> LossReport<'a> {
             })
             .collect()
         };
-        self.explained.extend(settings(&mut report.findings.iter().chain(&self.findings)));
+        let reported = settings(&mut self.all_findings());
         let excused = settings(&mut excused_by_comments(&report.suppressed));
+        self.explained.extend(reported);
 
         for WeakerLine { path, key, is_lowered, message } in lines {
             let setting = (path, key);
@@ -252,64 +248,46 @@ impl<'a> LossReport<'a> {
     pub(super) fn add_gap(&mut self, file: FileId, span: Option<Span>, reason: String) {
         let details = Details::new([(Argument::Fault, reason)]);
         let finding = engine_finding(FileRule::NotChecked, file, span, &details);
-        let report = &self.pass.run.report;
-        if self.findings.iter().chain(&report.findings).all(|earlier| earlier.message != finding.message) {
-            self.findings.push(Finding { clients: self.releases_of(file), ..finding });
+        if self.all_findings().all(|earlier| earlier.message != finding.message) {
+            self.push(Finding { clients: self.releases_of(file), ..finding }, None);
         }
+    }
+
+    /// Returns the findings of the rules, and the losses so far.
+    fn all_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.pass.run.report.findings.iter().chain(self.findings.iter().map(|(finding, _)| finding))
     }
 
     pub(super) fn source(&self, file: FileId) -> &Source {
         self.pass.run.report.file(file).source()
     }
 
-    /// Adds a finding about `rows`. Unless it has a help, it gets one with `remedy` and the comment that accepts the loss.
-    pub(super) fn add(
-        &mut self,
-        mut finding: Finding,
-        rows: &[&ListedClient],
-        remedy: &str,
-        shortfall: Shortfall,
-    ) {
+    /// Adds a finding about `rows`, with the comment that accepts it in its help.
+    pub(super) fn add(&mut self, mut finding: Finding, rows: &[&ListedClient]) {
+        let file = self.pass.run.report.file(finding.file);
+        if file.allows_comments {
+            finding.advice.exception =
+                Some(suppress::describe_comment(&file.document, finding.span, &[finding.rule]));
+        }
+        self.add_with_own_help(finding, rows);
+    }
+
+    /// Adds a finding about `rows` whose help already says how to accept it.
+    pub(super) fn add_with_own_help(&mut self, finding: Finding, rows: &[&ListedClient]) {
+        if let Some(span) = finding.span
+            && finding.rule == rule_id::GUARANTEE_LOST
+        {
+            self.lines.insert((finding.file, self.source(finding.file).line_at(span.start)));
+        }
         let settings = self.settings_of(rows, finding.file);
-        let run = &mut self.pass.run;
-        let document = &run.report.file(finding.file).document;
-        self.lines.extend(finding.span.map(|span| (finding.file, document.source().line_at(span.start))));
-
-        let mut advice = Advice::new(finding.help.as_deref().unwrap_or(remedy));
-        if finding.help.is_none() && run.report.file(finding.file).allows_comments {
-            advice.exception =
-                Some(suppress::describe_comment(document, finding.span, &[rule_id::GUARANTEE_LOST]));
-        }
-        run.report.record_facts(finding.file, |facts| {
-            facts.advice().set(advice, &mut finding);
-            facts.insert_shortfall(&finding, shortfall);
-        });
         self.push(finding, settings);
     }
 
-    /// Adds the finding that a move changed the release of `row`, with the comment that accepts it.
-    pub(super) fn add_move(&mut self, mut finding: Finding, row: &ListedClient) {
-        let settings = self.settings_of(&[row], finding.file);
-        let report = &mut self.pass.run.report;
-        let document = &report.file(finding.file).document;
-        let mut advice = Advice::of_plain(&finding);
-        if report.file(finding.file).allows_comments {
-            advice.exception = Some(suppress::describe_comment(document, finding.span, &[finding.rule]));
+    fn push(&mut self, mut finding: Finding, settings: Option<FindingSettings>) {
+        if let Some(settings) = &settings {
+            finding.threshold = Threshold::OfClients(settings.threshold(&finding));
         }
-        report.record_facts(finding.file, |facts| facts.advice().set(advice, &mut finding));
-        self.push(finding, settings);
-    }
-
-    fn push(&mut self, finding: Finding, settings: Option<FindingSettings>) {
-        if let Some(settings) = settings {
-            let threshold = settings.threshold(&finding);
-            self.pass
-                .run
-                .report
-                .record_facts(finding.file, |facts| facts.insert_threshold(&finding, threshold));
-            self.settings.insert((finding.file, FindingKey::of(&finding)), settings);
-        }
-        self.findings.push(finding);
+        self.findings.push((finding, settings));
     }
 
     /// Moves the findings to the report. A comment excuses them only if the change adds or edits it.
@@ -317,49 +295,49 @@ impl<'a> LossReport<'a> {
     pub(super) fn finish(mut self, old: &OldFiles<'_>) -> Vec<GateNotice> {
         let run = &mut self.pass.run;
         let mut by_file: HashMap<_, _> =
-            group_by_key(self.findings.into_iter().map(|finding| (finding.file, finding)))
-                .into_iter()
-                .collect();
+            group_by_key(self.findings.into_iter().map(|loss| (loss.0.file, loss))).into_iter().collect();
         let removed = old.removed_from(&run.report);
 
         for (index, task) in run.tasks.iter().enumerate() {
             let id = FileId(index);
             let of_file = FindingSettings::of_file(task);
-            let settings =
-                |finding: &Finding| self.settings.get(&(id, FindingKey::of(finding))).unwrap_or(&of_file);
             let document = Arc::clone(&run.report.file(id).document);
-            let mut findings = by_file.remove(&id).unwrap_or_default();
+            let mut losses = by_file.remove(&id).unwrap_or_default();
 
             // A comment that the base already had excuses nothing. It is reported once its file changes.
             let expired =
                 expired_comments(document.source(), suppress::loss_comments(&document), old, &removed);
             if expired.is_file_changed {
-                findings.extend(expired.comments.iter().map(|span| unneeded_comment(id, *span)));
+                losses.extend(expired.comments.iter().map(|span| (unneeded_comment(id, *span), None)));
             }
 
-            // A loss is still a notice if its rule is disabled.
-            let disabled = findings.extract_if(.., |finding| !settings(finding).is_selected(finding));
             let notice = |loss: &Finding| {
-                GateNotice::new(rule_id::GUARANTEE_LOST, &task.input.shown, loss.message.clone())
+                GateNotice::new(rule_id::GUARANTEE_LOST, &task.input.shown, loss.message.to_string())
             };
-            let disabled_losses = disabled.filter(|finding| finding.rule == rule_id::GUARANTEE_LOST);
-            self.notices.extend(disabled_losses.map(|loss| notice(&loss)));
+            let mut findings = Vec::new();
+            for (mut finding, settings) in losses {
+                let settings = settings.as_ref().unwrap_or(&of_file);
+                if settings.is_selected(&finding) {
+                    settings.adjust(&mut finding);
+                    findings.push(finding);
+                } else if finding.rule == rule_id::GUARANTEE_LOST {
+                    // A loss is still a notice if its rule is disabled.
+                    self.notices.push(notice(&finding));
+                }
+            }
             if findings.is_empty() {
                 continue;
             }
 
-            for finding in &mut findings {
-                settings(finding).adjust(finding);
-            }
             let (moves, others): (Vec<_>, Vec<_>) =
                 findings.into_iter().partition(|finding| finding.rule == rule_id::CLIENT_RELEASE_UNKNOWN);
             let (mut reported, mut suppressed) =
-                suppress::silence_except(&document, id, others, &expired.comments, &|_| Vec::new());
+                suppress::silence_except(&document, id, others, &expired.comments);
             if !moves.is_empty() {
                 let old_comments =
                     expired_comments(document.source(), suppress::all_comments(&document), old, &removed);
                 let (moves, accepted_moves) =
-                    suppress::silence_except(&document, id, moves, &old_comments.comments, &|_| Vec::new());
+                    suppress::silence_except(&document, id, moves, &old_comments.comments);
                 reported.extend(moves);
                 suppressed.extend(accepted_moves);
             }
@@ -369,10 +347,10 @@ impl<'a> LossReport<'a> {
             // A new comment for another rule also excuses the losses that the same setting causes.
             let mut seen = HashSet::new();
             for finding in reported {
-                if !seen.insert((finding.span, finding.message.clone())) {
+                if !seen.insert(finding.appearance()) {
                     continue;
                 }
-                let has_line = run.report.shortfall(&finding).is_some_and(|facts| facts.is_set);
+                let has_line = finding.shortfall.as_deref().is_some_and(|facts| facts.is_set);
                 match accepted.iter().find(|comment| has_same_cause(&comment.finding, &finding, has_line)) {
                     Some(comment) => {
                         // The comment may be copied from a file for development.

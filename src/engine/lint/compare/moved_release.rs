@@ -93,7 +93,7 @@ impl MovedRelease {
             clients: now.releases,
             ..bare_finding(rule, file, span, &details)
         };
-        report.add_move(finding, &now);
+        report.add(finding, &[&now]);
     }
 }
 

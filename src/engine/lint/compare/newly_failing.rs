@@ -11,8 +11,8 @@ use std::{
 use super::{base_pass::BasePass, baseline::Baselines};
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
-        report::{DEFAULT_FILE, FindingKey, match_in_place},
+        finding::Finding,
+        report::{DEFAULT_FILE, match_in_place},
     },
     base::sort::sorted_unique,
     engine::lint::{pass::run::Run, request::lookup::Lookup},
@@ -25,12 +25,6 @@ enum Effect {
     BelowThreshold,
     InBaseline,
     Failed,
-}
-
-/// The old findings that a baseline covered, and no longer covers.
-#[derive(Default)]
-pub(crate) struct Uncovered {
-    findings: HashSet<(FileId, FindingKey)>,
 }
 
 /// The baseline that accepts the findings which block a change.
@@ -53,86 +47,76 @@ struct OldEffects {
     worst: Option<Effect>,
 }
 
-impl Uncovered {
-    /// Clears `is_old` for each finding that only the baseline of `base` covers, or that fails only the current run.
-    ///
-    /// `is_old` has a flag for each finding of `run`. A finding without it is reported, and so blocks the commit.
-    pub(super) fn reopen(
-        &mut self,
-        baselines: &Baselines,
-        base: &BasePass,
-        lookup: &Lookup,
-        run: &mut Run,
-        is_old: &mut [bool],
-    ) {
-        if !is_old.contains(&true) {
-            return;
-        }
-
-        let is_covered = baselines.covered_with_old_first(lookup, run, is_old);
-        let matches = match_in_place(
-            (&base.pass.run.report, &base.root, &base.renames),
-            (&run.report, &base.root, &BTreeMap::new()),
-        );
-        let effects = OldEffects::of(baselines, base, &matches);
-
-        for (index, matched) in matches.into_iter().enumerate() {
-            if !is_old[index] || is_covered[index] {
-                continue;
-            }
-            let finding = &run.report.findings[index];
-            let help = match effects.of_predecessor(finding, matched) {
-                Some(Effect::InBaseline) => {
-                    self.findings.insert((finding.file, FindingKey::of(finding)));
-                    "the baseline no longer covers this old finding; to accept every finding that blocks, use --write-baseline with --diff-base"
-                }
-                Some(Effect::BelowThreshold) if run.is_failed_by(finding) => {
-                    "this finding is old, but only now meets the `fail-on` threshold"
-                }
-                // The base failed on this finding too, or no run fails on it. Either way, this change is not to blame.
-                _ => continue,
-            };
-            is_old[index] = false;
-            run.report.add_note(index, help);
-        }
+/// Clears `is_old` for each finding that only the baseline of `base` covers, or that fails only the current run.
+///
+/// `is_old` has a flag for each finding of `run`. A finding without it is reported, and so blocks the commit.
+pub(super) fn reopen(
+    baselines: &Baselines,
+    base: &BasePass,
+    lookup: &Lookup,
+    run: &mut Run,
+    is_old: &mut [bool],
+) {
+    if !is_old.contains(&true) {
+        return;
     }
 
-    /// Returns how a baseline accepts the findings that block a change, if no comment can or needs to.
-    pub(crate) fn baseline_step(
-        &self,
-        baselines: &Baselines,
-        lookup: &Lookup,
-        run: &Run,
-    ) -> Option<BaselineStep> {
-        let blocking: Vec<_> =
-            run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
-        let project_of = |finding: &Finding| &run.tasks[finding.file.0].applied.project;
-        let shown = |path: &Path| PathBuf::from(display_path_in(&*lookup.file_system, path, &lookup.here));
+    let is_covered = baselines.covered_with_old_first(lookup, run, is_old);
+    let matches = match_in_place(
+        (&base.pass.run.report, &base.root, &base.renames),
+        (&run.report, &base.root, &BTreeMap::new()),
+    );
+    let effects = OldEffects::of(baselines, base, &matches);
 
-        let paths = baselines.paths_to_read(lookup, run);
-        let baseline_of = |finding: &&Finding| {
-            let configured =
-                project_of(finding).enclosing_layers().find_map(|(project, _)| project.baseline());
-            baselines.known.clone().or(configured.map(shown)).filter(|path| paths.contains(path))
+    for (index, matched) in matches.into_iter().enumerate() {
+        if !is_old[index] || is_covered[index] {
+            continue;
+        }
+        let finding = &run.report.findings[index];
+        let help = match effects.of_predecessor(finding, matched) {
+            Some(Effect::InBaseline) => {
+                run.report.findings[index].has_left_baseline = true;
+                "the baseline no longer covers this old finding; to accept every finding that blocks, use --write-baseline with --diff-base"
+            }
+            Some(Effect::BelowThreshold) if run.is_failed_by(finding) => {
+                "this finding is old, but only now meets the `fail-on` threshold"
+            }
+            // The base failed on this finding too, or no run fails on it. Either way, this change is not to blame.
+            _ => continue,
         };
-
-        if blocking.iter().all(|finding| self.findings.contains(&(finding.file, FindingKey::of(finding)))) {
-            // One command writes one baseline.
-            if let [Some(path)] = &sorted_unique(blocking.iter().map(baseline_of))[..] {
-                return Some(BaselineStep::Renew(path.clone()));
-            }
-        }
-
-        let project = blocking.iter().find_map(|finding| project_of(finding).forbidding_comments())?;
-        if let Some(path) = baselines.known.clone().or(project.baseline().map(shown)) {
-            return Some(BaselineStep::Extend(path));
-        }
-        let policy = project.layers.first()?;
-        Some(BaselineStep::Create {
-            path: shown(&policy.folder.join(DEFAULT_FILE)),
-            policy: policy.shown.to_string(),
-        })
+        is_old[index] = false;
+        run.report.findings[index].add_note(help);
     }
+}
+
+/// Returns how a baseline accepts the findings that block a change, if no comment can or needs to.
+pub(crate) fn baseline_step(baselines: &Baselines, lookup: &Lookup, run: &Run) -> Option<BaselineStep> {
+    let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
+    let project_of = |finding: &Finding| &run.tasks[finding.file.0].applied.project;
+    let shown = |path: &Path| PathBuf::from(display_path_in(&*lookup.file_system, path, &lookup.here));
+
+    let paths = baselines.paths_to_read(lookup, run);
+    let baseline_of = |finding: &&Finding| {
+        let configured = project_of(finding).enclosing_layers().find_map(|(project, _)| project.baseline());
+        baselines.known.clone().or(configured.map(shown)).filter(|path| paths.contains(path))
+    };
+
+    if blocking.iter().all(|finding| finding.has_left_baseline) {
+        // One command writes one baseline.
+        if let [Some(path)] = &sorted_unique(blocking.iter().map(baseline_of))[..] {
+            return Some(BaselineStep::Renew(path.clone()));
+        }
+    }
+
+    let project = blocking.iter().find_map(|finding| project_of(finding).forbidding_comments())?;
+    if let Some(path) = baselines.known.clone().or(project.baseline().map(shown)) {
+        return Some(BaselineStep::Extend(path));
+    }
+    let policy = project.layers.first()?;
+    Some(BaselineStep::Create {
+        path: shown(&policy.folder.join(DEFAULT_FILE)),
+        policy: policy.shown.to_string(),
+    })
 }
 
 impl OldEffects {

@@ -4,22 +4,16 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::{base_pass::BasePass, client_pairs::Pairing, observed_peers::is_only_a_layer};
 use crate::{
-    analysis::finding::FileId,
     analysis::{
-        finding::{Finding, Outcome, Severity},
+        finding::{Finding, Mistake, Outcome, Severity, Subject},
         report::{Report, match_in_place},
         rows::ListedClient,
         rule::{Rule, definition::RuleGroup, is_about_delivery, rule},
     },
     base::sort::group_by_key,
-    engine::lint::pass::subjects::Subjects,
-    engine::lint::pass::{
-        run::Pass,
-        subjects::{Mistake, Subject},
-    },
-    input::document::describe_environments,
+    engine::lint::pass::run::Pass,
     input::{
-        document::ClientIdentity,
+        document::{ClientIdentity, describe_environments},
         evidence::{Weakening, guarantee_key, words},
     },
 };
@@ -65,7 +59,7 @@ pub(super) fn find_old(
             matched.is_some()
                 || was_hidden_by_quotes(finding, now, earlier, &old.pass)
                 || raises_acks(finding, now, earlier, &old.pass)
-                || subject(now, finding).is_some_and(|subject| {
+                || finding.subject.as_deref().is_some_and(|subject| {
                     moved.had_in_other_form(finding, subject)
                         || moved.take(finding, subject)
                         || (moved.only_spreads_to_new_clients(finding, subject)
@@ -83,25 +77,22 @@ fn unmatch_new_clients(matches: &mut [Option<usize>], old: &Pass, now: &Pass, pa
     let added: HashSet<_> =
         now.clients.iter().map(|row| &row.identity).filter(|client| !successors.contains(client)).collect();
 
-    let is_only_about = |pass: &Pass, finding: &Finding, clients: &HashSet<_>| {
+    let is_only_about = |finding: &Finding, clients: &HashSet<_>| {
         !finding.keys.is_empty()
-            && subject(pass, finding)
+            && finding
+                .subject
+                .as_deref()
                 .is_some_and(|subject| subject.clients.iter().all(|client| clients.contains(client)))
     };
     for (finding, matched) in now.run.report.findings.iter().zip(matches) {
         matched.take_if(|index| {
-            is_only_about(now, finding, &added)
-                && is_only_about(old, &old.run.report.findings[*index], &continued)
+            is_only_about(finding, &added) && is_only_about(&old.run.report.findings[*index], &continued)
         });
     }
 }
 
 /// Tells each service that has no file for a new environment which file created it, because its findings are there too.
-pub(super) fn name_new_environments(
-    pairs: &[[&ListedClient; 2]],
-    subjects: &HashMap<FileId, Subjects>,
-    report: &mut Report,
-) {
+pub(super) fn name_new_environments(pairs: &[[&ListedClient; 2]], report: &mut Report) {
     let without_file = pairs.iter().filter(|[old, new]| old.original_path() == new.path);
     let clauses: HashMap<_, _> = without_file
         .filter_map(|[old, new]| {
@@ -113,13 +104,12 @@ pub(super) fn name_new_environments(
         })
         .collect();
 
-    for index in 0..report.findings.len() {
-        let finding = &report.findings[index];
-        let Some(subject) = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding)) else {
+    for finding in &mut report.findings {
+        let Some(subject) = finding.subject.as_deref() else {
             continue;
         };
         if let Some(clause) = subject.clients.iter().find_map(|client| clauses.get(client)) {
-            report.add_note(index, clause);
+            finding.add_note(clause);
         }
     }
 }
@@ -149,10 +139,10 @@ fn raises_acks(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) 
         return false;
     }
 
-    let clients = subject(now, finding).map(|subject| &subject.clients);
+    let clients = finding.subject.as_deref().map(|subject| &subject.clients);
     earlier.iter().any(|before| {
         (before.rule, before.severity, &before.keys) == (finding.rule, finding.severity, &finding.keys)
-            && subject(old, before).map(|subject| &subject.clients) == clients
+            && before.subject.as_deref().map(|subject| &subject.clients) == clients
             && has(before, old, "acks=0")
     })
 }
@@ -183,10 +173,6 @@ fn path_of<'a>(finding: &Finding, pass: &'a Pass) -> &'a str {
 fn reported_line(finding: &Finding, pass: &Pass) -> Option<String> {
     let source = pass.run.report.file(finding.file).source();
     Some(source.text(source.whole_line(finding.span?.start)).trim().into())
-}
-
-fn subject<'a>(pass: &'a Pass, finding: &Finding) -> Option<&'a Subject> {
-    pass.subjects.get(&finding.file)?.get(finding)
 }
 
 /// The client or service in which a mistake was found.
@@ -262,7 +248,7 @@ impl<'a> MovedFindings<'a> {
         }
 
         for (index, finding) in old.run.report.findings.iter().enumerate() {
-            let Some(Subject { mistake, clients, .. }) = subject(old, finding) else { continue };
+            let Some(Subject { mistake, clients, .. }) = finding.subject.as_deref() else { continue };
             *moved.vacated.entry(mistake).or_default() += usize::from(!matched.contains(&index));
             for client in clients {
                 moved.mistakes.entry(client).or_default().push((mistake, finding.severity));
@@ -282,7 +268,7 @@ impl<'a> MovedFindings<'a> {
     fn had_in_other_form(&self, finding: &Finding, Subject { mistake, clients, .. }: &Subject) -> bool {
         let is_other_form = |(old, severity): &(&Mistake, Severity)| {
             *severity >= finding.severity
-                && (mistake.yields_to(old) || mistake.only_adds_strong_values_to(old))
+                && (yields_to(mistake, old) || mistake.only_adds_strong_values_to(old))
         };
         let had = |client: &ClientIdentity| {
             self.mistakes.get(client).is_some_and(|mistakes| mistakes.iter().any(is_other_form))
@@ -364,4 +350,10 @@ impl<'a> MovedFindings<'a> {
         *count -= 1;
         true
     }
+}
+
+/// Whether `other` was reported instead of `mistake`, for the same values.
+fn yields_to(mistake: &Mistake, other: &Mistake) -> bool {
+    rule(mistake.rule).is_some_and(|rule| rule.yields_to.contains(&other.rule))
+        && mistake.has_only_values_of(other)
 }

@@ -4,36 +4,30 @@ use std::collections::HashMap;
 
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
+        finding::Finding,
         report::Report,
         rows::ListedClient,
         rule::{definition::GivesUp, rule},
     },
-    engine::lint::pass::subjects::Subjects,
     input::{document::ClientIdentity, evidence::guarantee_key},
     kafka::{DeliveryGuarantee, KeyId},
 };
 
 /// Drops the opt-out from the help of each finding, if the hook would block the commit that follows it.
-pub(super) fn remove_opt_outs(
-    pairs: &[[&ListedClient; 2]],
-    subjects: &HashMap<FileId, Subjects>,
-    report: &mut Report,
-) {
+pub(super) fn remove_opt_outs(pairs: &[[&ListedClient; 2]], report: &mut Report) {
     let mut by_client = HashMap::<&ClientIdentity, Vec<_>>::new();
     for pair @ [_, now] in pairs {
         by_client.entry(&now.identity).or_default().push(*pair);
     }
 
-    for index in 0..report.findings.len() {
-        let finding = &report.findings[index];
-        let Some(opt_out) = rule(finding.rule).and_then(|rule| rule.opt_out) else { continue };
-        let Some(subject) = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding)) else {
+    for finding in &mut report.findings {
+        let Some(gives_up) = rule(finding.rule).and_then(|rule| rule.opt_out) else { continue };
+        let Some(subject) = finding.subject.as_deref() else {
             continue;
         };
         let mut compared = subject.clients.iter().filter_map(|client| by_client.get(&**client)).flatten();
-        if compared.any(|pair| would_be_a_loss(opt_out.gives_up, finding, *pair)) {
-            report.change_advice(index, |advice| advice.opt_out = None);
+        if compared.any(|pair| would_be_a_loss(gives_up, finding, *pair)) {
+            finding.advice.opt_out = None;
         }
     }
 }

@@ -3,7 +3,6 @@
 use super::{loss_comments::expired_comments, old_files::OldFiles};
 use crate::{
     analysis::{
-        finding::Finding,
         report::Report,
         suppress::{self, REASON_PLACEHOLDER, Suppressed, SuppressedBy},
     },
@@ -30,9 +29,7 @@ pub(super) fn void_new_placeholders(report: &mut Report, bases: &[OldFiles<'_>])
             new_comments.retain(|comment| !stored.contains(comment));
         }
 
-        let demands = |finding: &Finding| report.demands(finding);
-        let (reported, suppressed) =
-            suppress::silence_except(document, file, findings, &new_comments, &demands);
+        let (reported, suppressed) = suppress::silence_except(document, file, findings, &new_comments);
         report.suppressed.extend(suppressed);
         report.reinstate(reported, "if this is intended, replace REASON in its comment with your reason");
     }

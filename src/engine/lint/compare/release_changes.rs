@@ -51,7 +51,7 @@ pub(super) fn findings_of_new_releases(
     let mut trials = ReleaseTrials { run: &pass.run, context, results: HashMap::new() };
     let mut caused = Vec::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        let subject = pass.subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
+        let subject = finding.subject.as_deref();
         let mut clients = subject.into_iter().flat_map(|subject| &subject.clients);
         let Some(([before, now], change)) = clients.find_map(|client| changes.get(client)) else { continue };
         if has_new_line(finding, report, lines) {
@@ -83,7 +83,8 @@ impl<'a> ReleaseTrials<'a> {
             let index = run.tasks.iter().position(|task| task.input.shown == client.path)?;
             let task = &run.tasks[index];
             let document = &run.report.files[index].document;
-            let file = File { id: FileId(index), document, classification: &task.classify(document) };
+            let file =
+                File { id: FileId(index), part: 0, document, classification: &task.classify(document) };
             Some(context.findings_by_client(task, &file, releases))
         });
         findings.as_ref().is_some_and(|findings| findings.has_rule(client.part, finding.rule))

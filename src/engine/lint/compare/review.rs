@@ -12,7 +12,6 @@ use super::{
         RenamedFiles, ignored_requirements, kafka_files, services_by_file, summarize, weakenings,
     },
     guarantee_changes::ChangedClient,
-    newly_failing::Uncovered,
     verdict::AnswerChange,
 };
 use crate::{
@@ -31,7 +30,6 @@ use crate::{
 pub(crate) struct Comparison {
     pub(crate) changed: Vec<ChangedClient>,
     pub(crate) notices: Vec<GateNotice>,
-    pub(crate) uncovered: Uncovered,
     pub(crate) values: Vec<ClientChange>,
     /// The checks of the other parent of a merge, and then of the base. Empty if no input differs.
     pub(crate) bases: Vec<BasePass>,
@@ -145,7 +143,7 @@ fn exception_key<'a>(
     renamed: &'a RenamedFiles,
 ) -> (&'a str, &'a str, &'a [String], bool, Option<String>) {
     // An exception that now covers another value is new.
-    let facts = report.shortfall(finding).filter(|facts| facts.is_set && facts.is_certain);
+    let facts = finding.shortfall.as_deref().filter(|facts| facts.is_set && facts.is_certain);
     let name = report.file(finding.file).source().name();
     (
         renamed.get(name).map_or(name, String::as_str),

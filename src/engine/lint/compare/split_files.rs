@@ -10,7 +10,7 @@ use std::{
 use super::shared_ids::{RowPairs, SharedIds, groups_agree, literal_group};
 use crate::{
     analysis::{
-        finding::{FileId, Outcome, Severity},
+        finding::{Outcome, Severity},
         report::Report,
         rows::ListedClient,
     },
@@ -19,7 +19,6 @@ use crate::{
         sort::group_by_key,
         stage::{Stage, WithoutStages, is_stage, without_stages},
     },
-    engine::lint::pass::subjects::Subjects,
     input::layout::is_source_code,
     kafka::key,
 };
@@ -163,20 +162,18 @@ impl Splits {
 
     /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
     /// A requirement still applies to such a copy, and so do the rules for other mistakes.
-    pub(super) fn excuse_early_copies(&self, subjects: &HashMap<FileId, Subjects>, report: &mut Report) {
+    pub(super) fn excuse_early_copies(&self, report: &mut Report) {
         for index in 0..report.findings.len() {
             let finding = &mut report.findings[index];
             if finding.outcome != Outcome::WeakerGuarantee {
                 continue;
             }
-            let subject = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
+            let subject = finding.subject.as_deref();
             let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
             if !is_required && self.may_be_weaker(report.files[finding.file.0].source().name()) {
                 finding.severity = Severity::Info;
-                report.add_note(
-                    index,
-                    "this is only an info because the copy is for a stage before production",
-                );
+                report.findings[index]
+                    .add_note("this is only an info because the copy is for a stage before production");
             }
         }
     }

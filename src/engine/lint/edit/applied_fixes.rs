@@ -29,13 +29,13 @@ impl AppliedFix {
         let fix = finding.fix.as_ref()?;
         let edit = fix.edits.first()?;
         let source = report.file(edit.file).source();
-        let advice = report.advice(finding);
+        let fix = finding.fix.as_ref()?;
         let secrets = secrets.file(finding.file);
         Some(Self {
             path: source.name().into(),
             line: source.line_at(edit.span.start),
-            edit: secrets.scrub(advice.edit(finding)?).into_owned(),
-            steps: advice.steps_after_edit().map(|step| secrets.scrub(&step).into_owned()).collect(),
+            edit: secrets.scrub(&fix.action).into_owned(),
+            steps: fix.describe_steps().map(|step| secrets.scrub(&step).into_owned()).collect(),
         })
     }
 }

@@ -45,7 +45,12 @@ impl<'a> Loaders<'a> {
         Self {
             report,
             by_file: group_by_key(loaded).into_iter().collect(),
-            partly_checked: report.partly_checked_files().map(|(name, _)| name).collect(),
+            partly_checked: report
+                .partly_checked
+                .iter()
+                .map(|(name, clients)| (name.as_str(), clients))
+                .map(|(name, _)| name)
+                .collect(),
         }
     }
 
@@ -53,7 +58,7 @@ impl<'a> Loaders<'a> {
     /// other services of its role that do not have it.
     fn needing_own_exception(&self, finding: &Finding) -> Vec<Loader<'a>> {
         let name = self.report.file(finding.file).source().name();
-        let affected: HashSet<_> = self.report.declared_clients(finding).into_iter().collect();
+        let affected: HashSet<_> = finding.reach.declared().iter().collect();
         let loaders = self.by_file.get(name).into_iter().flatten();
         let (mut with, without): (Vec<Loader<'a>>, Vec<_>) =
             loaders.partition(|(.., client)| client.instances().any(|instance| affected.contains(&instance)));

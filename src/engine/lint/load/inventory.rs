@@ -15,13 +15,13 @@ use super::{
     families,
     file_settings::ParsedFile,
     links,
-    loaded::{ClientId, Interest, LoadedFile},
+    loaded::{Interest, LoadedFile},
     overrides::find_named_overrides,
     parsing::{OpenedInput, ParseResult, ParsedInput, PendingInput},
     services,
 };
-use crate::engine::lint::request::rendering::{inputs, renders::Renders};
 use crate::{
+    analysis::finding::ClientId,
     base::{sort::sorted_unique, source::Source},
     engine::lint::{
         Error, Notices, parallel,
@@ -29,13 +29,16 @@ use crate::{
             file_request::FileRequest,
             files::{self, Input, InputSource},
             logs,
+            rendering::{inputs, renders::Renders},
             task::Task,
         },
     },
-    input::assembly::{AssembledFile, Files},
-    input::document::{Document, SourceMap, Syntax, unparsed_document},
-    input::overlays::{files_used_by, templates_filled_by},
-    input::reader,
+    input::{
+        assembly::{AssembledFile, Files},
+        document::{Document, SourceMap, Syntax, unparsed_document},
+        overlays::{files_used_by, templates_filled_by},
+        reader,
+    },
     kafka::Role,
     model::classify::{Classification, Kind, classify, split_by_prefix},
     workspace::rendering::Renderer,

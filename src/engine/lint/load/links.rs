@@ -2,16 +2,19 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use super::loaded::{ClientId, Interest, LoadedFile};
+use super::loaded::{Interest, LoadedFile};
 use crate::{
+    analysis::finding::ClientId,
     base::source::Span,
     engine::lint::request::{
         applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
         task::Task,
     },
-    input::assembly::WorkerLink,
-    input::client::FileSpan,
-    input::document::{ClientMetadata, DeclaredReleases},
+    input::{
+        assembly::WorkerLink,
+        client::FileSpan,
+        document::{ClientMetadata, DeclaredReleases},
+    },
     kafka::Role,
 };
 

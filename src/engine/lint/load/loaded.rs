@@ -7,13 +7,17 @@ use std::{
 };
 
 use crate::{
-    analysis::finding::FileId,
-    analysis::rule::{ClientPart, File},
+    analysis::{
+        finding::{ClientId, FileId},
+        rule::{ClientPart, File},
+    },
     base::version::Family,
     engine::lint::request::{applied::ReleaseOrigin, task::Task},
-    input::client::LayeredClient,
-    input::document::{ClientIdentity, Document, Gap},
-    input::layout::is_properties,
+    input::{
+        client::LayeredClient,
+        document::{ClientIdentity, Document, Gap},
+        layout::is_properties,
+    },
     kafka::Role,
     model::classify::Classification,
 };
@@ -55,14 +59,6 @@ pub(crate) enum Interest {
     Related,
     /// No findings are reported.
     Excluded,
-}
-
-/// Identifies a client by the indices of its loaded file and part.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct ClientId {
-    pub(crate) file: usize,
-    /// The index of the part, or 0 for a file without parts.
-    pub(crate) part: usize,
 }
 
 impl ClientId {
@@ -126,13 +122,13 @@ impl LoadedFile {
 
     /// Returns the whole file as input for rules. `index` is its position among the loaded files.
     pub(crate) fn rule_input(&self, index: usize) -> File<'_> {
-        File { id: FileId(index), document: &self.document, classification: &self.classification }
+        File { id: FileId(index), part: 0, document: &self.document, classification: &self.classification }
     }
 
     /// Returns one of this file's clients as input for rules.
     pub(crate) fn client(&self, id: ClientId) -> File<'_> {
         let classification = self.classification.parts.get(id.part).unwrap_or(&self.classification);
-        File { id: FileId(id.file), document: self.part(id), classification }
+        File { id: FileId(id.file), part: id.part, document: self.part(id), classification }
     }
 
     /// Returns one of this file's clients together with the file.

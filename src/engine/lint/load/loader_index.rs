@@ -2,8 +2,9 @@
 
 use std::collections::HashMap;
 
-use super::loaded::{ClientId, LoadedFile};
+use super::loaded::LoadedFile;
 use crate::{
+    analysis::finding::ClientId,
     base::{sort::sorted_unique, source::Source},
     input::document::Document,
     kafka::Role,

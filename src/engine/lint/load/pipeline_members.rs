@@ -6,12 +6,10 @@ use std::{
 };
 
 use super::{
-    inventory::Inventory,
-    loaded::{ClientId, LoadedFile},
-    real_clients::find_real_clients,
-    services::owning_module,
+    inventory::Inventory, loaded::LoadedFile, real_clients::find_real_clients, services::owning_module,
 };
 use crate::{
+    analysis::finding::ClientId,
     base::source::file_name,
     input::{
         client::{LayeredClient, Listener},

@@ -1,9 +1,12 @@
 //! Finds the sections of settings, and the defaults of Spring Boot, whose real client is constructed in code.
 
-use super::loaded::{ClientId, LoadedFile, layered_clients};
-use crate::input::{
-    assembly::Files, client::LayeredClient, evidence::guarantee_key, layout::MAIN_RESOURCES,
-    ownership::service_of,
+use super::loaded::{LoadedFile, layered_clients};
+use crate::{
+    analysis::finding::ClientId,
+    input::{
+        assembly::Files, client::LayeredClient, evidence::guarantee_key, layout::MAIN_RESOURCES,
+        ownership::service_of,
+    },
 };
 
 /// Links each part that only stands in for a client in code to that client, if a requested file affects it.

@@ -5,11 +5,11 @@
 
 use std::collections::HashMap;
 
-use super::{
-    inventory::Inventory,
-    loaded::{ClientId, LoadedFile},
+use super::{inventory::Inventory, loaded::LoadedFile};
+use crate::{
+    analysis::{finding::ClientId, rows::ListedClient},
+    input::client::EvidenceLevel,
 };
-use crate::{analysis::rows::ListedClient, input::client::EvidenceLevel};
 
 /// Marks a row as redundant if other rows describe its real clients. The rows of a file that the user named are not
 /// marked, unless a listed client is known to load that file.

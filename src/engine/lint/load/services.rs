@@ -306,8 +306,8 @@ fn profile_environments(part: &Document) -> Vec<String> {
     }
 }
 
-/// Returns the end of a message that names the applications of `clients`, if a config server shares `file` among them.
-pub(crate) fn served_suffix<'a>(
+/// Names the applications of `clients`, if a config server shares `file` among them.
+pub(crate) fn describe_served<'a>(
     file: &Document,
     clients: impl Iterator<Item = &'a Document>,
 ) -> Option<String> {
@@ -317,7 +317,7 @@ pub(crate) fn served_suffix<'a>(
         .filter_map(|client| client.served_name.as_ref())
         .collect();
     let others = if names.len() > 1 { format!(" and {} more", names.len() - 1) } else { String::new() };
-    Some(format!(" (service {}{others})", names.first()?))
+    Some(format!("service {}{others}", names.first()?))
 }
 
 /// Returns the application in a config repository that a part belongs to, and the repository's directory.

@@ -5,22 +5,23 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{
-    inventory::Inventory,
-    loaded::{ClientId, LoadedFile},
-};
+use super::{inventory::Inventory, loaded::LoadedFile};
 use crate::{
-    analysis::finding::{Finding, Outcome},
-    analysis::rows::ListedClient,
-    analysis::rule::rule,
-    base::rule_id,
-    base::source::{file_name, slash_path},
-    input::layout::{MAIN_RESOURCES, build_root, module_of},
+    analysis::{
+        finding::{ClientId, Finding, Outcome},
+        rows::ListedClient,
+        rule::rule,
+    },
+    base::{
+        rule_id,
+        source::{file_name, slash_path},
+    },
     input::{
         assembly::Files,
         client::{ClientLibrary, Inference, LayeredClient},
         code::{FileReferences, is_delivery_key, main_code_contains},
         document::Document,
+        layout::{MAIN_RESOURCES, build_root, module_of},
     },
     kafka::{KeyId, Role},
     model::framework::{Framework, FrameworkKey},

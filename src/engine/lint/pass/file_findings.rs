@@ -1,4 +1,4 @@
-//! Turns the violations in one file into its reported and suppressed findings.
+//! Turns the findings in one file into its reported and suppressed findings.
 
 use std::{
     cmp::Ordering,
@@ -6,20 +6,16 @@ use std::{
 };
 
 use super::{
-    declared_scope,
-    finding_settings::FindingSettings,
-    subjects::Subjects,
-    violations::{ClientViolation, rendered_environment},
+    declared_scope, duplicates::rendered_environment, finding_settings::FindingSettings,
+    subjects::SubjectFinder,
 };
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
-        report::{AffectedClients, Causes, FindingFacts, FindingKey},
-        rule::{Clause, Violation, with_profile_suffix},
+        finding::{AffectedClients, Appearance, Clause, FileId, Finding, Qualifier, Threshold},
+        rule::add_profile,
         suppress::{self, Suppressed},
     },
-    base::rule_id,
-    base::sort::sorted_unique,
+    base::{rule_id, sort::sorted_unique, source::Span},
     engine::lint::{
         Detail,
         load::{
@@ -29,7 +25,10 @@ use crate::{
         request::lookup::Lookup,
         rules::context::{self, Context},
     },
-    input::document::{Document, Gap, describe_environments},
+    input::{
+        client::EvidenceLevel,
+        document::{Document, Gap},
+    },
 };
 
 /// The findings in one file.
@@ -39,13 +38,13 @@ pub(crate) struct FileFindings {
     pub(crate) suppressed: Vec<Suppressed>,
     /// Findings for clients that do not depend on any requested file.
     pub(crate) unaffected: Vec<Finding>,
-    pub(crate) evidence: FindingFacts,
-    pub(crate) subjects: Subjects,
+    /// The values in a chart or overlay that may be shown, because they become public settings.
+    pub(crate) public_spans: Vec<Span>,
 }
 
 /// Applies the suppression comments of a file, and the configured severities, to the findings in it.
 pub(super) fn apply_file_settings(
-    violations: Vec<ClientViolation>,
+    mut found: Vec<Finding>,
     index: usize,
     files: &[LoadedFile],
     context: &Context,
@@ -57,84 +56,46 @@ pub(super) fn apply_file_settings(
     }
     let applied = &file.task.applied;
     let is_requested = file.interest == Interest::Requested;
-    let mut patch_gaps = if violations.is_empty() { Vec::new() } else { file.document.gaps() };
+    let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
     patch_gaps.retain(|gap| gap.digest.is_some());
 
-    let mut findings = FileFindings::default();
-    let mut affected = Vec::with_capacity(violations.len());
-    let mut settings_by_finding = HashMap::<_, FindingSettings>::new();
-    for violation in violations {
-        let settings = violation.settings(files);
-        let is_affected = violation.is_affected || is_requested;
-        let environments = rendered_environments(&violation, files);
-        let ClientViolation { violation, client, also_in, problems, .. } = violation;
-        let Violation { finding, mut advice, evidence, shortfall, lowered, corrections, .. } = violation;
-        let part = client.document(files);
-        let clients = also_in.iter().chain([&client]).map(|id| id.document(files));
-
-        // Complete the message and the help.
-        let mut finding = with_profile_suffix(finding, part);
-        if !environments.is_empty() {
-            let names = describe_environments(&environments);
-            let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
-            finding.message = format!("{}{start}in {names}{end}", finding.message);
-        }
+    let mut subjects = SubjectFinder::default();
+    for finding in &mut found {
         if lookup.gate.detail == Detail::Full {
-            advice.clauses.extend(explain_severity(&finding, lowered, &settings));
+            let reason = explain_severity(finding, &finding.settings(files));
+            finding.advice.clauses.extend(reason);
         }
-        findings.evidence.advice().set(advice, &mut finding);
-
-        context::add_use_locations(&mut finding, &file.document);
-        if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
-            finding.message.extend(services::served_suffix(&file.document, clients.clone()));
-        }
-        let scope = declared_scope::describe(clients.clone(), file.document.source().name());
-        finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
-
-        // Record the facts of the finding. Its message must not change from here on, because it is part of their key.
-        let causes = Causes { patches: patch_digests(&finding, clients.clone(), &patch_gaps), problems };
+        describe_clients(finding, file, files);
+        let patches = patch_digests(finding, files, &patch_gaps);
+        finding.reach.causes.patches = patches;
         if lookup.gate.has_base {
-            findings.subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
-            findings.subjects.record_corrected_group(&finding, &corrections);
+            finding.subject = subjects.subject_of(finding, files).map(Box::new);
         }
-        if let Some(mut shortfall) = shortfall {
-            shortfall.qualify_client(part, &environments, scope);
-            findings.evidence.insert_shortfall(&finding, *shortfall);
-        }
-
-        let mut reach = AffectedClients::of(clients.clone());
-        if is_about_client(&finding, part, &file.document) {
-            reach = reach.with_names(clients);
-        }
-        let reach = reach.with_causes(causes).in_environments(environments, &finding.keys, part);
-        log::debug!("{}: {}: {evidence:?}", file.name(), finding.rule);
-        findings.evidence.insert(&finding, evidence, reach);
-
-        if file.is_declared {
-            let key = FindingKey::of(&finding);
-            let combined = settings_by_finding.remove(&key).into_iter().fold(settings, FindingSettings::and);
-            findings.evidence.insert_threshold(&finding, combined.threshold(&finding));
-            settings_by_finding.insert(key, combined);
-        }
-        let list = if is_affected { &mut affected } else { &mut findings.unaffected };
-        list.push(finding);
+        log::debug!("{}: {}: {:?}", file.name(), finding.rule, finding.evidence);
     }
+    share_facts(&mut found);
+    let settings_of_clients =
+        if file.is_declared { apply_thresholds(&mut found, files) } else { HashMap::new() };
 
-    let demands = |finding: &Finding| findings.evidence.demands(finding);
+    let mut findings = FileFindings::default();
+    let affected;
+    (affected, findings.unaffected) =
+        found.into_iter().partition(|finding| finding.is_affected || is_requested);
+
     // A comment is only known to be unused if all clients that read the file were checked.
     let is_fully_checked =
         is_requested && lookup.profiles.is_none() && (file.is_checked() || file.is_claimed);
     (findings.reported, findings.suppressed) = if is_fully_checked {
         let options = context.options(&file.task);
-        suppress::apply_with_demands(&file.rule_input(index), applied.clients, &options, affected, &demands)
+        suppress::apply(&file.rule_input(index), applied.clients, &options, affected)
     } else {
-        suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
+        suppress::silence(&file.document, FileId(index), affected)
     };
 
     // Severities come last, because the comments may have findings of their own.
     let suppressed = findings.suppressed.iter_mut().map(|suppressed| &mut suppressed.finding);
     for finding in findings.reported.iter_mut().chain(suppressed).chain(&mut findings.unaffected) {
-        match settings_by_finding.get(&FindingKey::of(finding)) {
+        match settings_of_clients.get(&finding.appearance()) {
             Some(settings) => settings.adjust(finding),
             None => applied.selection.adjust(finding),
         }
@@ -142,35 +103,116 @@ pub(super) fn apply_file_settings(
     findings
 }
 
-/// Returns the rendered environments of a violation's clients, or none if any of the clients is not rendered.
-fn rendered_environments(violation: &ClientViolation, files: &[LoadedFile]) -> Vec<String> {
-    let clients = violation.also_in.iter().chain([&violation.client]);
-    let names: Option<Vec<_>> = clients.map(|id| rendered_environment(*id, files).cloned()).collect();
+/// Records which clients have a finding in `file`, and names them in its message.
+fn describe_clients(finding: &mut Finding, file: &LoadedFile, files: &[LoadedFile]) {
+    let part = finding.client.document(files);
+    let clients: Vec<&Document> = finding.client_ids().map(|id| id.document(files)).collect();
+    let clients = clients.iter().copied();
+    let environments = rendered_environments(finding, files);
+    let scope = declared_scope::describe(clients.clone(), file.document.source().name());
+
+    add_profile(finding, part);
+    if !environments.is_empty() {
+        finding.message.qualify(Qualifier::Environments(environments.clone()));
+    }
+    context::add_use_locations(finding, &file.document);
+    if finding.shortfall.is_none()
+        && finding.related.iter().any(|other| other.file != finding.file)
+        && let Some(services) = services::describe_served(&file.document, clients.clone())
+    {
+        finding.message.remark(services);
+    }
+    if let Some(scope) = &scope {
+        finding.message.qualify(Qualifier::Scope(scope.clone()));
+    }
+    if let Some(shortfall) = &mut finding.shortfall {
+        shortfall.qualify_client(part, &environments, scope);
+    }
+
+    let mut reach = AffectedClients::of(clients.clone());
+    if is_about_client(finding, part, &file.document) {
+        reach = reach.with_names(clients);
+    }
+    reach.causes = std::mem::take(&mut finding.reach.causes);
+    finding.reach = reach.in_environments(environments, &finding.keys, part);
+}
+
+/// Gives the findings that look the same one set of facts. They are one mistake, on other releases or in other roles.
+fn share_facts(findings: &mut [Finding]) {
+    let mut by_appearance = HashMap::<_, Vec<usize>>::new();
+    for (index, finding) in findings.iter().enumerate() {
+        by_appearance.entry(finding.appearance()).or_default().push(index);
+    }
+
+    for indices in by_appearance.into_values().filter(|indices| indices.len() > 1) {
+        let mut shared = findings[indices[0]].clone();
+        for other in indices[1..].iter().map(|index| &findings[*index]) {
+            shared.add_clients_falling_short(other);
+            if let Some((subject, other)) = shared.subject.as_mut().zip(other.subject.as_ref()) {
+                subject.clients.extend_from_slice(&other.clients);
+            }
+            if other.evidence != EvidenceLevel::Observed || other.reach != AffectedClients::default() {
+                shared.evidence = other.evidence;
+                shared.reach = other.reach.clone();
+            }
+        }
+
+        for index in indices {
+            let finding = &mut findings[index];
+            finding.evidence = shared.evidence;
+            finding.reach = shared.reach.clone();
+            finding.shortfall.clone_from(&shared.shortfall);
+            finding.subject.clone_from(&shared.subject);
+        }
+    }
+}
+
+/// Gives each finding of declared clients the strictest threshold of those clients, and returns their settings.
+fn apply_thresholds(findings: &mut [Finding], files: &[LoadedFile]) -> HashMap<Appearance, FindingSettings> {
+    let mut strictest = HashMap::new();
+    for finding in &*findings {
+        let earlier = strictest.remove(&finding.appearance());
+        strictest.insert(
+            finding.appearance(),
+            earlier.into_iter().fold(finding.settings(files), FindingSettings::and),
+        );
+    }
+    for finding in findings {
+        finding.threshold = Threshold::OfClients(strictest[&finding.appearance()].threshold(finding));
+    }
+    strictest
+}
+
+/// Returns the rendered environments of a finding's clients, or none if any of the clients is not rendered.
+fn rendered_environments(finding: &Finding, files: &[LoadedFile]) -> Vec<String> {
+    let names: Option<Vec<_>> =
+        finding.client_ids().map(|id| rendered_environment(id, files).cloned()).collect();
     sorted_unique(names.unwrap_or_default())
 }
 
 /// Returns the reason for a lowered severity. The project's own severities come last, and decide.
-fn explain_severity(finding: &Finding, lowered: Option<&str>, settings: &FindingSettings) -> Option<Clause> {
+fn explain_severity(finding: &Finding, settings: &FindingSettings) -> Option<Clause> {
     let mut adjusted = finding.clone();
     settings.adjust(&mut adjusted);
 
     let reason = match adjusted.severity.cmp(&finding.severity) {
         Ordering::Less => "ackward.toml says so",
-        Ordering::Equal => lowered?,
+        Ordering::Equal => finding.lowered?,
         Ordering::Greater => return None,
     };
     Some(Clause::Note(format!("the severity is lowered because {reason}")))
 }
 
 /// Returns the digests of the unapplied patches and overrides that cause a finding.
-fn patch_digests<'a>(
-    finding: &Finding,
-    clients: impl Iterator<Item = &'a Document>,
-    patch_gaps: &[Gap],
-) -> BTreeSet<u16> {
+fn patch_digests(finding: &Finding, files: &[LoadedFile], patch_gaps: &[Gap]) -> BTreeSet<u16> {
     let mut digests = BTreeSet::<u16>::new();
     if finding.rule == rule_id::REQUIREMENT_NOT_PROVED {
-        digests.extend(clients.filter_map(Document::client).flat_map(|client| &client.patch_digests));
+        digests.extend(
+            finding
+                .client_ids()
+                .filter_map(|id| id.document(files).client())
+                .flat_map(|client| &client.patch_digests),
+        );
     }
     if finding.keys.is_empty() {
         digests.extend(patch_gaps.iter().filter(|gap| gap.span == finding.span).filter_map(|gap| gap.digest));

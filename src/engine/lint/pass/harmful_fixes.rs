@@ -5,9 +5,9 @@ use std::{cell::OnceCell, collections::HashMap, path::Path};
 use super::{file_findings::FileFindings, remaining_steps::readers_of_file};
 use crate::{
     analysis::{
-        finding::{Edit, Finding},
+        finding::{Clause, Edit, Finding},
         fix::References,
-        rule::{Clause, ClientPart, Rule, definition::FileRule},
+        rule::{ClientPart, Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
     engine::lint::{load::inventory::Inventory, rules::project_text::find_key_use},
@@ -33,14 +33,14 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
     };
 
     let mut files = HashMap::new();
-    for FileFindings { reported, evidence, .. } in findings {
+    for FileFindings { reported, .. } in findings {
         for finding in reported {
             let reason = finding.fix.iter().flat_map(|fix| &fix.edits).find_map(|edit| {
                 let file = files.entry(edit.file).or_insert_with(|| inspect(edit.file.0));
                 file.rejection_reason(finding, edit, &inventory.cache)
             });
             if let Some(reason) = reason {
-                evidence.advice().add(Clause::NoFix(reason), finding);
+                finding.advise(Clause::NoFix(reason));
             }
             if let Some(fix) = &mut finding.fix {
                 fix.safe &=

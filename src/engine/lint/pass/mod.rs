@@ -1,6 +1,7 @@
 //! Step 6: runs the earlier steps once, and merges their findings into a report.
 
 mod declared_scope;
+mod duplicates;
 mod file_findings;
 pub(super) mod finding_settings;
 pub(super) mod findings;
@@ -12,5 +13,4 @@ mod places;
 mod remaining_steps;
 pub(super) mod run;
 mod stopped_search;
-pub(super) mod subjects;
-mod violations;
+mod subjects;

@@ -20,7 +20,7 @@ pub(crate) fn mention_other_builds(run: &mut Run, lookup: &Lookup) {
 
         let root = applied.project.root(&lookup.here);
         if let Some(builds) = by_root.entry(root).or_insert_with(|| lookup.describe_builds_below(root)) {
-            run.report.add_note(index, format!("other builds in this project use {builds}"));
+            run.report.findings[index].add_note(format!("other builds in this project use {builds}"));
         }
     }
 }

@@ -3,14 +3,10 @@
 use crate::{
     analysis::{
         finding::{FileId, Finding, Related},
-        rule::Violation,
         suppress,
     },
     base::source::Span,
-    engine::lint::load::{
-        inventory::Inventory,
-        loaded::{ClientId, LoadedFile},
-    },
+    engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
 };
 
 /// Moves a finding, its related locations and its edits from the client's file to the files that their spans
@@ -39,16 +35,15 @@ pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
 
 /// Moves a finding from a shared file to one of its client's own files, such as a profile, if a comment there
 /// suppresses it.
-pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: ClientId, inventory: &Inventory) {
-    let Violation { finding, shortfall, .. } = violation;
-    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
+pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Inventory) {
+    let client = finding.client;
     let suppressed_in = |index: usize| {
         let file = FileId(index);
         let document = &inventory.files[index].document;
         let related = finding.related.iter().find(|related| related.file == file);
         let span = if file == finding.file { finding.span } else { related.map(|related| related.span) };
         let moved = vec![Finding { file, span, ..finding.clone() }];
-        let (_, mut suppressed) = suppress::silence_with_demands(document, file, moved, &demands);
+        let (_, mut suppressed) = suppress::silence(document, file, moved);
         suppressed.pop()
     };
 
@@ -72,34 +67,25 @@ pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: Client
 }
 
 /// Gives a line to a requirement's finding that has none.
-pub(super) fn anchor_requirement(violation: &mut Violation, client: ClientId, files: &[LoadedFile]) {
-    let Some(facts) = &violation.shortfall else { return };
-    let demands = facts.demands().to_vec();
-
-    let part = client.document(files);
-    violation.anchor_requirement(part, &|finding| is_covered_by_comment(finding, &demands, files));
+pub(super) fn anchor_requirement(finding: &mut Finding, files: &[LoadedFile]) {
+    finding
+        .anchor_requirement(finding.client.document(files), &|finding| is_covered_by_comment(finding, files));
 }
 
-/// Whether a comment suppresses the finding about these `demands` of a requirement.
-fn is_covered_by_comment(finding: &Finding, demands: &[&'static str], files: &[LoadedFile]) -> bool {
-    let document = &files[finding.file.0].document;
-    let findings = vec![finding.clone()];
+fn is_covered_by_comment(finding: &Finding, files: &[LoadedFile]) -> bool {
     let (reported, _) =
-        suppress::silence_with_demands(document, finding.file, findings, &|_| demands.to_vec());
+        suppress::silence(&files[finding.file.0].document, finding.file, vec![finding.clone()]);
     reported.is_empty()
 }
 
 /// Moves a requirement's finding to the override that causes it, unless a comment suppresses it at the client or at
 /// the override's gap. The client's line stays as a related place, where baselines find it.
-pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inventory: &Inventory) {
-    let Some(facts) = &violation.shortfall else { return };
-    let Some(place) = facts.overriding.clone() else { return };
-    let demands = facts.demands().to_vec();
+pub(super) fn move_to_override(finding: &mut Finding, inventory: &Inventory) {
+    let Some(place) = finding.shortfall.as_ref().and_then(|facts| facts.overriding.clone()) else { return };
     let Some(file) = inventory.index_named(&place.file).map(FileId) else { return };
-    anchor_requirement(violation, client, &inventory.files);
+    anchor_requirement(finding, &inventory.files);
 
-    let is_suppressed = |finding: &Finding| is_covered_by_comment(finding, &demands, &inventory.files);
-    let finding = &mut violation.finding;
+    let is_suppressed = |finding: &Finding| is_covered_by_comment(finding, &inventory.files);
     if is_suppressed(finding) {
         return;
     }
@@ -110,7 +96,7 @@ pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inve
         message: "the client".into(),
     });
     finding.file = file;
-    finding.label = Some("may override the client".into());
+    finding.relabel("may override the client");
 
     // The finding stays at the gap only if a comment suppresses it there.
     finding.span = place.gap;

@@ -2,28 +2,30 @@
 
 use std::collections::HashMap;
 
-use super::violations::ClientViolation;
 use crate::{
-    analysis::rule::{ClientPart, ConcernedClients},
+    analysis::{
+        finding::Finding,
+        rule::{ClientPart, ConcernedClients},
+    },
     base::sort::sorted_unique,
     engine::lint::load::loaded::LoadedFile,
     input::document::Host,
 };
 
-impl ClientViolation {
+impl Finding {
     /// Completes the help and the fix. This follows merging, so that a step is named if any of the clients needs it.
     pub(super) fn add_remaining_steps(
         &mut self,
         files: &[LoadedFile],
         dependents: &HashMap<usize, Vec<usize>>,
     ) {
-        if self.violation.corrections.is_empty() {
+        if self.corrections.is_empty() {
             return;
         }
 
         let clients = self.concerned_clients(files, dependents);
-        self.violation.withhold_fix_without_commits(&clients);
-        self.violation.name_remaining_steps(&clients);
+        self.withhold_fix_without_commits(&clients);
+        self.name_remaining_steps(&clients);
     }
 
     fn concerned_clients<'a>(
@@ -31,13 +33,11 @@ impl ClientViolation {
         files: &'a [LoadedFile],
         dependents: &HashMap<usize, Vec<usize>>,
     ) -> ConcernedClients<'a> {
-        let ids = self.also_in.iter().chain([&self.client]);
-        let with_finding = ids.map(|id| files[id.file].client_part(*id)).collect();
+        let with_finding = self.client_ids().map(|id| files[id.file].client_part(id)).collect();
 
-        let finding = &self.violation.finding;
-        let corrected_files = match &finding.fix {
+        let corrected_files = match &self.fix {
             Some(fix) => sorted_unique(fix.edits.iter().map(|edit| edit.file.0)),
-            None => vec![finding.file.0],
+            None => vec![self.file.0],
         };
         let readers = corrected_files.into_iter().flat_map(|index| readers_of_file(index, files, dependents));
         // Each channel and each Flink source has its own way to commit, and its own line to correct.

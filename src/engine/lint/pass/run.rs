@@ -11,17 +11,17 @@ use super::{
     findings::{self, Collected},
     fixed_file::FixedFile,
     harmful_fixes::remove_harmful_fixes,
+    partly_checked::find_partly_checked,
     stopped_search,
-    subjects::Subjects,
 };
-use crate::engine::lint::{load::rendering::locations, request::rendering::renders::Renders};
 use crate::{
-    analysis::finding::{FileId, Finding},
-    analysis::report::{NotChecked, Report, ReportedFile},
-    analysis::rows::{ListedClient, RowDetail},
-    analysis::rule::Evaluation,
-    base::source::slash_path,
-    base::version::VersionSet,
+    analysis::{
+        finding::{FileId, Finding, Threshold},
+        report::{NotChecked, Report, ReportedFile},
+        rows::{ListedClient, RowDetail},
+        rule::Evaluation,
+    },
+    base::{source::slash_path, version::VersionSet},
     engine::{
         lint::{
             Detail, Error, Notices,
@@ -31,6 +31,7 @@ use crate::{
                 inventory::Inventory,
                 loaded::{Interest, LoadedFile},
                 reading::report_unreadable,
+                rendering::locations,
                 skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
             },
             parallel,
@@ -41,6 +42,7 @@ use crate::{
                 lookup::Lookup,
                 patches::Differences,
                 pipelines::{PipelineDeclaration, absolute_path},
+                rendering::renders::Renders,
                 task::Task,
             },
             rules::{
@@ -83,8 +85,10 @@ impl Run {
     }
 
     pub(crate) fn is_failed_by(&self, finding: &Finding) -> bool {
-        let of_file = || FindingSettings::of_file(&self.tasks[finding.file.0]).threshold(finding);
-        let threshold = self.report.threshold_of_clients(finding).unwrap_or_else(of_file);
+        let threshold = match finding.threshold {
+            Threshold::OfFile => FindingSettings::of_file(&self.tasks[finding.file.0]).threshold(finding),
+            Threshold::OfClients(threshold) => threshold,
+        };
         threshold.is_some_and(|threshold| finding.severity >= threshold)
     }
 }
@@ -102,8 +106,6 @@ pub(crate) struct Pass {
     pub(crate) owners: Vec<FileId>,
     /// The clients with their guarantees. Empty unless `lists_clients` is set.
     pub(crate) clients: Vec<ListedClient>,
-    /// The subjects of the findings in each file. Empty unless the run has a base revision.
-    pub(crate) subjects: HashMap<FileId, Subjects>,
     /// Files with unchecked input that are not in the report, kept in case a lost-guarantee finding needs to
     /// point at one.
     pub(crate) unread: Vec<UnreadFile>,
@@ -155,7 +157,11 @@ impl Pass {
         let gate = &lookup.gate;
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
         let run = Run {
-            report: Report { here: path_from_root(lookup), ..Report::default() },
+            report: Report {
+                here: path_from_root(lookup),
+                partly_checked: find_partly_checked(&inventory.files, lookup.profiles.as_deref()),
+                ..Report::default()
+            },
             tasks: Vec::new(),
             mended: Vec::new(),
             piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
@@ -184,7 +190,6 @@ impl Pass {
             unaffected: Vec::new(),
             owners: Vec::new(),
             clients,
-            subjects: HashMap::new(),
             unread: Vec::new(),
             weak_values: if request.recordings.is_some() { weak_values(&inventory) } else { Vec::new() },
             fits: WindowFits::default(),
@@ -363,6 +368,7 @@ impl Pass {
             clients: release.clients,
             client_because: release.because,
             allows_comments: file.task.applied.project.allows_comments(),
+            public_spans: Vec::new(),
         });
         self.run.tasks.push(Arc::clone(&file.task));
 
@@ -406,6 +412,7 @@ impl Pass {
             clients: file.task.applied.clients,
             client_because: Arc::clone(&file.task.applied.client_because),
             allows_comments: file.task.applied.project.allows_comments(),
+            public_spans: Vec::new(),
         };
         let is_requested = file.interest == Interest::Requested;
         self.unread.push(UnreadFile { task: Arc::clone(&file.task), file: listed, is_requested });
@@ -437,8 +444,7 @@ impl Pass {
         let report = &mut self.run.report;
         for (mut in_file, id) in findings.into_iter().zip(ids) {
             let Some(file) = *id else { continue };
-            in_file.evidence.attach_to(&mut report.files[file.0].document);
-            self.subjects.insert(file, in_file.subjects);
+            report.files[file.0].public_spans = in_file.public_spans;
             report.findings.append(&mut in_file.reported);
             report.suppressed.append(&mut in_file.suppressed);
             let detached = |finding| Finding { file, related: Vec::new(), fix: None, ..finding };

@@ -3,15 +3,14 @@
 use std::collections::HashMap;
 
 use crate::{
-    analysis::suppress::SuppressedBy,
     analysis::{
-        finding::Finding,
+        finding::{ClientKey, Finding},
         report::Report,
         rows::ListedClient,
-        rule::{ClientKey, Evaluation, Proof},
+        rule::{Evaluation, Proof},
+        suppress::SuppressedBy,
     },
-    base::rule_id,
-    base::sort::sorted_unique,
+    base::{rule_id, sort::sorted_unique},
     kafka::DeliveryGuarantee,
 };
 
@@ -100,7 +99,7 @@ impl Compliance {
         for suppressed in
             report.suppressed.iter().filter(|suppressed| suppressed.by == SuppressedBy::Baseline)
         {
-            for key in report.clients_falling_short(&suppressed.finding) {
+            for key in suppressed.finding.clients_falling_short().iter().cloned() {
                 if let Some(standing) = clients.get_mut(&key)
                     && standing.status == PolicyStatus::Excepted
                 {
@@ -110,7 +109,7 @@ impl Compliance {
         }
         for (index, finding) in report.findings.iter().enumerate() {
             let Some(status) = PolicyStatus::of_finding(finding) else { continue };
-            for key in report.clients_falling_short(finding) {
+            for key in finding.clients_falling_short().iter().cloned() {
                 let standing = clients.entry(key).or_default();
                 standing.status = standing.status.max(status);
                 standing.findings.push(index);

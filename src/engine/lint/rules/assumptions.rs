@@ -9,18 +9,13 @@ use memchr::memmem::Finder;
 
 use super::{context::Context, groups::ClientGroup};
 use crate::{
-    analysis::finding::{Finding, Severity},
-    analysis::rule::{Clause, DowngradeReason, Rule, Violation, keys_assumed_absent, rule},
-    base::rule_id,
-    base::source::Source,
-    engine::lint::load::{
-        inventory::Inventory,
-        loaded::{ClientId, LoadedFile},
+    analysis::{
+        finding::{Clause, ClientId, Finding, Severity},
+        rule::{DowngradeReason, Rule, keys_assumed_absent, rule},
     },
-    input::assembly::Files,
-    input::document::ClientKind,
-    input::reader,
-    input::spring::ACK_MODE,
+    base::{rule_id, source::Source},
+    engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
+    input::{assembly::Files, document::ClientKind, reader, spring::ACK_MODE},
     kafka::Role,
     model::classify::classify,
 };
@@ -63,8 +58,7 @@ impl<'a> Assumptions<'a> {
     }
 
     /// Downgrades a finding in a plain client file to an info if source code may set the missing key.
-    pub(crate) fn downgrade_if_handled_in_code(&self, violation: &mut Violation) {
-        let finding = &violation.finding;
+    pub(crate) fn downgrade_if_handled_in_code(&self, finding: &mut Finding) {
         let file = &self.inventory.files[finding.file.0];
         let kind = file.classification.kind;
         let is_fragment = file.parts()[0].is_whole_file() && !file.task.applied.complete;
@@ -83,7 +77,7 @@ impl<'a> Assumptions<'a> {
         };
 
         if !confirms {
-            return violation.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
+            return finding.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
         }
 
         // A weak write of another cure, such as `processing.guarantee`, does not override this finding's fix.
@@ -92,8 +86,8 @@ impl<'a> Assumptions<'a> {
         }
 
         // The code would override a line that a fix adds to the file.
-        violation.finding.fix = None;
-        violation.advise(Clause::Caution(format!("change {key} in {}, which sets it", setter.name())));
+        finding.fix = None;
+        finding.advise(Clause::Caution(format!("change {key} in {}, which sets it", setter.name())));
     }
 
     /// Whether a container that runs the module of `consumer` may give `key` another value.

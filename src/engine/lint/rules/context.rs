@@ -4,17 +4,18 @@ use std::{path::PathBuf, sync::Arc};
 
 use super::{guessed_release, second_reading, uncertain_library::allow_for_librdkafka};
 use crate::{
-    analysis::finding::{FileId, Finding, Related},
-    analysis::rule::{
-        BrokerFacts, CheckTarget, ClientPart, File, Options, ReleaseCertainty, Violation, check_each_client,
-        deduplicate,
+    analysis::{
+        finding::{FileId, Finding, Related},
+        rule::{
+            BrokerFacts, CheckTarget, ClientPart, ConcernedClients, File, Options, ReleaseCertainty,
+            check_each_client, deduplicate,
+        },
+        suppress::{self, Suppressed},
     },
-    analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
-    engine::lint::load::moved_files::MissingFile,
     engine::lint::{
         Error, ReleaseOrigin,
-        load::reading::Reading,
+        load::{moved_files::MissingFile, reading::Reading},
         request::{
             applied::{FileLibrary, FileSettings},
             brokers::Brokers,
@@ -26,8 +27,7 @@ use crate::{
         },
     },
     input::document::Document,
-    model::classify::Classification,
-    model::resolve::ClientConfig,
+    model::{classify::Classification, resolve::ClientConfig},
 };
 
 /// The context shared by all files of a run.
@@ -118,9 +118,9 @@ impl Context {
         clients: VersionSet,
     ) -> (Vec<Finding>, Vec<Suppressed>) {
         let options = self.options(task);
-        let violations = self.violations(task, file, clients);
+        let findings = self.run_rules(task, file, clients);
 
-        let mut selected = deduplicate(violations, file.document);
+        let mut selected = deduplicate(findings, file.document);
         selected.retain(|finding| task.applied.selection.is_selected(finding));
         for finding in &mut selected {
             add_use_locations(finding, file.document);
@@ -150,12 +150,10 @@ impl Context {
         let task = &Task { input: task.input.clone(), applied: Arc::new(applied) };
 
         let mut by_part = vec![Vec::new(); file.document.parts().len().max(1)];
-        for violation in self.violations(task, file, releases) {
-            let client = violation.client;
-            let mut finding = violation.into_finding(ClientPart {
-                part: &file.document.parts_or_self()[client],
-                file: file.document,
-            });
+        for mut finding in self.run_rules(task, file, releases) {
+            let client = finding.client.part;
+            let part = &file.document.parts_or_self()[client];
+            finding.name_remaining_steps(&ConcernedClients::only(ClientPart { part, file: file.document }));
             if task.applied.selection.is_selected(&finding) {
                 task.applied.selection.adjust(&mut finding);
                 by_part[client].push(finding);
@@ -174,34 +172,34 @@ impl Context {
         crate::analysis::rows::editable_parts(&self.target(task, file, releases), &self.options(task))
     }
 
-    /// Runs the rules on each client of a file and returns the violations.
-    pub(crate) fn violations(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
-        let mut violations = self.violations_as_read(task, file, releases);
-        second_reading::apply(&mut violations, file.document, &|document| {
+    /// Runs the rules on each client of a file and returns the findings.
+    pub(crate) fn run_rules(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Finding> {
+        let mut findings = self.findings_as_read(task, file, releases);
+        second_reading::apply(&mut findings, file.document, &|document| {
             let classification = &task.classify(document);
-            self.violations_as_read(task, &File { id: file.id, document, classification }, releases)
+            self.findings_as_read(task, &File { id: file.id, part: 0, document, classification }, releases)
         });
-        violations
+        findings
     }
 
-    fn violations_as_read(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
+    fn findings_as_read(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Finding> {
         let target = self.target(task, file, releases);
         let options = self.options(task);
-        let mut violations = check_each_client(&target, &options);
+        let mut findings = check_each_client(&target, &options);
 
         let origin = task.applied.client_from;
         let is_newer = matches!(origin, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)
             && task.applied.selection.build.is_release_newer;
-        guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut violations);
+        guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut findings);
 
         // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
         if !is_newer && matches!(origin, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
-            guessed_release::downgrade_for_guessed_release(&target, &options, &mut violations);
+            guessed_release::downgrade_for_guessed_release(&target, &options, &mut findings);
         }
         if task.applied.library == FileLibrary::ProbablyJava {
-            allow_for_librdkafka(&mut violations);
+            allow_for_librdkafka(&mut findings);
         }
-        violations
+        findings
     }
 
     /// Builds the rule target for a file or one of its clients, using its path and the project settings.
@@ -239,7 +237,7 @@ impl Context {
             return Err(classification);
         }
 
-        let file = File { id: FileId(0), document, classification: &classification };
+        let file = File { id: FileId(0), part: 0, document, classification: &classification };
         let (findings, suppressed) = self.findings(task, &file, task.applied.clients);
         let differing = self.patch_differences(task, &file);
         Ok(FileCheckResult { classification, findings, suppressed, differing })

@@ -15,14 +15,13 @@ use super::{
     siblings::Siblings,
 };
 use crate::{
-    analysis::rows::ListedClient,
-    analysis::rule::BrokerFacts,
+    analysis::{finding::ClientId, rows::ListedClient, rule::BrokerFacts},
     base::sort::{group_by_key, sorted_unique},
     engine::lint::{
         Context, Lookup, Task,
         load::{
             inventory::Inventory,
-            loaded::{ClientId, Interest, LoadedFile},
+            loaded::{Interest, LoadedFile},
             loader_index::LoaderIndex,
             pipeline_members::ClientIndex,
         },

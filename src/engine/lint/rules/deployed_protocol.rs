@@ -6,7 +6,7 @@
 use std::{collections::HashMap, path::Path, sync::OnceLock};
 
 use crate::{
-    analysis::rule::{DowngradeReason, Violation},
+    analysis::{finding::Finding, rule::DowngradeReason},
     base::{rule_id, stage::Stage},
     engine::lint::load::{inventory::Inventory, loaded::layered_clients},
     input::{
@@ -33,12 +33,12 @@ pub(crate) struct ClientsInContainers<'a>(OnceLock<HashMap<&'a Path, Vec<Deploye
 /// Lowers a finding of `part` to an info if every production workload with its profile sets a protocol. It also
 /// does so if the protocol is only a fallback, unless such a workload, or a Compose file for production, is seen to run with it.
 pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
-    violation: &mut Violation,
+    finding: &mut Finding,
     part: &Document,
     inventory: &'a Inventory,
     in_containers: &ClientsInContainers<'a>,
 ) {
-    let rule = violation.finding.rule;
+    let rule = finding.rule;
     if ![rule_id::SASL_SETTINGS_UNREAD, rule_id::SECURITY_PROTOCOL_MISSING].contains(&rule) {
         return;
     }
@@ -47,7 +47,7 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     // The finding of a workload is about what really runs.
     if runs_in_workload(client) {
         if has_fallback_protocol(part) && may_get_unread_variables(client) {
-            violation.downgrade(DowngradeReason::ProtocolIsFallback);
+            finding.downgrade(DowngradeReason::ProtocolIsFallback);
         }
         return;
     }
@@ -77,9 +77,9 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     if let Some(workloads) = running_profiles_of(part, in_production)
         && workloads.iter().all(sets_protocol)
     {
-        violation.downgrade(DowngradeReason::ProtocolInWorkload { path: &workloads[0].container.manifest });
+        finding.downgrade(DowngradeReason::ProtocolInWorkload { path: &workloads[0].container.manifest });
     } else if has_fallback_protocol(part) && !runs_with_fallback {
-        violation.downgrade(DowngradeReason::ProtocolIsFallback);
+        finding.downgrade(DowngradeReason::ProtocolIsFallback);
     }
 }
 

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     analysis::{
         finding::{FileId, Finding},
-        report::{PublicSpans, Report, ReportedFile},
+        report::{Report, ReportedFile},
         rule::{
             definition::{Argument, FileRule, Variant},
             engine_finding,
@@ -210,13 +210,14 @@ fn add_finding(
 
     if id.0 == tasks.len() {
         report.files.push(ReportedFile {
-            document: Arc::new(document.with_backing(Arc::new(PublicSpans(layer.selector_spans())))),
+            document: Arc::new(document),
             role: Kind::NotKafka.name(),
             roles: Vec::new(),
             role_because: "it declares requirements".into(),
             clients: applied.clients,
             client_because: Arc::clone(&applied.client_because),
             allows_comments: applied.project.allows_comments(),
+            public_spans: layer.selector_spans(),
         });
         tasks.push(Arc::new(Task { input, applied }));
     }

@@ -4,11 +4,10 @@ use std::collections::HashMap;
 
 use crate::{
     analysis::{
-        finding::{Finding, InnerClient, Outcome, Severity},
-        rule::{definition::PolicyFlag, rule},
+        finding::{ClientId, Finding, InnerClient, Outcome, Severity},
+        rule::rule,
     },
     base::version::VersionSet,
-    engine::lint::load::loaded::ClientId,
     kafka::Role,
 };
 
@@ -24,15 +23,13 @@ struct Failure {
 pub(crate) struct FailedStarts(HashMap<ClientId, Vec<Failure>>);
 
 impl FailedStarts {
-    pub(crate) fn of<'a>(findings: impl Iterator<Item = (ClientId, &'a Finding)>) -> Self {
+    pub(crate) fn of(findings: &[Finding]) -> Self {
         let mut failures = HashMap::<_, Vec<_>>::new();
-        for (client, finding) in
-            findings.filter(|(_, finding)| is_about_producer(finding, Outcome::RefusesToStart))
-        {
+        for finding in findings.iter().filter(|finding| is_about_producer(finding, Outcome::RefusesToStart)) {
             let is_error = finding.severity == Severity::Error;
             let is_about_idempotence = finding.rule.contains("idempotence");
             if is_error || is_about_idempotence {
-                failures.entry(client).or_default().push(Failure {
+                failures.entry(finding.client).or_default().push(Failure {
                     inner: finding.inner.clone(),
                     releases: finding.clients,
                     is_conflict: is_error && is_about_idempotence,
@@ -42,20 +39,20 @@ impl FailedStarts {
         Self(failures)
     }
 
-    /// Adjusts a finding about a weaker guarantee if its producers fail to start. `client` and `others` are the
-    /// clients that share the finding. Returns whether the finding is kept.
+    /// Adjusts a finding about a weaker guarantee if its producers fail to start.
+    /// Returns whether the finding is kept.
     ///
     /// If a conflict with idempotence causes the failure, both findings report the same mistake, so only the error is
     /// kept. If the failure has another cause, the finding is kept too, because fixing the failure would not resolve
     /// it.
-    pub(crate) fn adjust(&self, finding: &mut Finding, client: ClientId, others: &[ClientId]) -> bool {
+    pub(crate) fn adjust(&self, finding: &mut Finding) -> bool {
         if self.0.is_empty() || !is_about_producer(finding, Outcome::WeakerGuarantee) {
             return true;
         }
 
         let failing_releases = |only_conflicts: bool| {
-            let by_client = others.iter().chain([&client]).map(|client| {
-                let failures = self.0.get(client).into_iter().flatten().filter(|failure| {
+            let by_client = finding.client_ids().map(|client| {
+                let failures = self.0.get(&client).into_iter().flatten().filter(|failure| {
                     (failure.is_conflict || !only_conflicts)
                         && finding.inner.iter().all(|inner| failure.inner.contains(inner))
                 });
@@ -73,8 +70,8 @@ impl FailedStarts {
             }
         }
 
-        if finding.clients.overlaps(failing) && PolicyFlag::AssumesStart.applies_to(finding) {
-            finding.message = format!("if the producer starts, {}", finding.message.replace(" silently", ""));
+        if finding.clients.overlaps(failing) {
+            finding.message.assume_start();
         }
         true
     }

@@ -10,19 +10,15 @@ use super::{
     context::Context,
     nested_settings::{hidden_by_role, overruled_releases},
 };
-use crate::engine::lint::{
-    load::{redundant_rows, rendering::locations},
-    request::rendering::renders::RenderedFile,
-};
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
+        finding::{ClientId, ClientKey, FileId, Finding},
         rows::{
             ListedClient, PartRequirements, Requirement, RowDetail, assumed_guarantees, check_requirements,
             list_clients, merge_branches,
         },
         rule::{
-            ClientKey, Evaluation, Proof, Violation,
+            Evaluation, Proof,
             definition::{Argument, FileRule},
             engine_finding,
             message::Details,
@@ -32,25 +28,28 @@ use crate::{
     engine::lint::{
         load::{
             inventory::Inventory,
-            loaded::{ClientId, Interest, LoadedFile},
+            loaded::{Interest, LoadedFile},
             overridden::Overridden,
+            redundant_rows,
+            rendering::locations,
             unread::{gaps_outside_tests, required_unread_clients},
         },
         parallel,
         request::{
             applied::is_complete_for_requirements,
             lookup::{Lookup, Purpose},
+            rendering::renders::RenderedFile,
         },
     },
-    input::layout::MAIN_RESOURCES,
     input::{
         client::EvidenceLevel,
         document::{ClientIdentity, Document, Gap, ServiceName},
+        layout::MAIN_RESOURCES,
     },
 };
 
 /// Checks a file against its requirements. With `--fail-on-unchecked`, also reports each unchecked part as a
-/// violation.
+/// finding.
 pub(crate) fn check_requirements_and_gaps(
     inventory: &Inventory,
     index: usize,
@@ -58,7 +57,7 @@ pub(crate) fn check_requirements_and_gaps(
     lookup: &Lookup,
     context: &Context,
     evaluation: &mut Evaluation,
-) -> Vec<Violation> {
+) -> Vec<Finding> {
     let file = &inventory.files[index];
     let needs_standings = lookup.gate.purpose != Purpose::Findings;
     let is_excluded = file.interest == Interest::Excluded;
@@ -84,41 +83,36 @@ pub(crate) fn check_requirements_and_gaps(
 
     // Report the clients and gaps that cannot be checked.
     let id = FileId(index);
-    let boxed = |(finding, facts)| (finding, Some(Box::new(facts)));
-    let mut findings: Vec<_> = hidden_by_role(file, id).into_iter().map(boxed).collect();
+    let mut findings = hidden_by_role(file, id);
 
     for (gap, identity) in required_unread_clients(file) {
         let not_read = |requirement: &Arc<Requirement>| {
-            let (finding, mut facts) = requirement.unverified_finding(id, gap)?;
-            facts.clients.push(unread_key(file, gap));
-            Some((finding, facts))
+            requirement.unverified_finding(id, gap, Some(unread_key(file, gap)))
         };
         let requirements = select_requirements(file, &file.document, identity, inventory, lookup);
-        findings.extend(requirements.iter().filter_map(not_read).map(boxed));
+        findings.extend(requirements.iter().filter_map(not_read));
     }
     if fails_on_gaps {
         for gap in gaps_outside_tests(file) {
             let details = Details::new([(Argument::Fault, gap.reason)]);
-            findings.push((engine_finding(FileRule::NotChecked, id, gap.span, &details), None));
+            findings.push(engine_finding(FileRule::NotChecked, id, gap.span, &details));
         }
     }
 
     let clients = file.task.applied.releases_for(&file.document).clients;
-    let observed = |(finding, shortfall)| Violation {
-        shortfall,
-        ..Violation::new(Finding { clients, ..finding }, EvidenceLevel::Observed)
-    };
-    let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
+    for finding in &mut findings {
+        finding.clients = clients;
+    }
 
     // Check the clients that were read.
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
         let mut options = context.options(&file.task);
         options.complete &= is_complete_for_requirements(&file.task.applied, Path::new(file.name()));
-        violations.extend(check_requirements(&target, &options, &by_part, evaluation));
+        findings.extend(check_requirements(&target, &options, &by_part, evaluation));
     }
-    record_shortfalls(file, &violations, evaluation);
-    if is_excluded { Vec::new() } else { violations }
+    record_shortfalls(file, &findings, evaluation);
+    if is_excluded { Vec::new() } else { findings }
 }
 
 /// Returns the requirements for the part of `file` at `index`, with the facts that are needed to check them.
@@ -155,9 +149,9 @@ fn part_requirements(
 }
 
 /// Adds the demands that the clients of `file` fall short of to `evaluation`.
-fn record_shortfalls(file: &LoadedFile, violations: &[Violation], evaluation: &mut Evaluation) {
+fn record_shortfalls(file: &LoadedFile, findings: &[Finding], evaluation: &mut Evaluation) {
     let is_excluded = file.interest == Interest::Excluded;
-    for facts in violations.iter().filter_map(|violation| violation.shortfall.as_ref()) {
+    for facts in findings.iter().filter_map(|finding| finding.shortfall.as_ref()) {
         for client in &facts.clients {
             evaluation
                 .demands
@@ -205,21 +199,20 @@ fn select_requirements(
 }
 
 /// Reports a saved window that could not be checked, if `--fail-on-unchecked` applies to its client.
-pub(crate) fn window_gap_violation(
+pub(crate) fn window_gap_finding(
     client: ClientId,
     gap: &Gap,
     inventory: &Inventory,
     lookup: &Lookup,
-) -> Option<Violation> {
+) -> Option<Finding> {
     let LoadedFile { task, document, .. } = &inventory.files[client.file];
     let details = Details::new([(Argument::Fault, gap.reason.clone())]);
     let finding = Finding {
+        client,
         clients: task.applied.releases_for(document).clients,
         ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
     };
-    lookup
-        .fails_on_unchecked(&task.applied.project)
-        .then_some(Violation { client: client.part, ..Violation::new(finding, EvidenceLevel::Observed) })
+    lookup.fails_on_unchecked(&task.applied.project).then_some(finding)
 }
 
 fn unread_key(file: &LoadedFile, gap: &Gap) -> ClientKey {

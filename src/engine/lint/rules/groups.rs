@@ -7,13 +7,12 @@ use std::{collections::HashMap, path::PathBuf};
 
 use super::{context::Context, members::Member, siblings::Siblings};
 use crate::{
-    analysis::rule::{
-        BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
+    analysis::{
+        finding::{ClientId, Finding},
+        rule::{BrokerFacts, File, Options, check_against_broker, check_application, check_group},
     },
-    base::rule_id,
-    base::sort::group_by_key,
-    base::source::normalize_path,
-    engine::lint::load::loaded::{ClientId, LoadedFile},
+    base::{rule_id, sort::group_by_key, source::normalize_path},
+    engine::lint::load::loaded::LoadedFile,
     kafka::Role,
 };
 
@@ -83,8 +82,8 @@ impl<'a> ClientGroup<'a> {
         }
     }
 
-    /// Runs the cross-client rules on the group. [`Violation::client`] is an index into [`Self::clients`].
-    pub(crate) fn check(&self, files: &[LoadedFile], context: &Context) -> Vec<Violation> {
+    /// Runs the cross-client rules on the group.
+    pub(crate) fn check(&self, files: &[LoadedFile], context: &Context) -> Vec<Finding> {
         let members: Vec<File<'_>> = match self {
             Self::Files(members) | Self::Pipeline(members, _) => {
                 members.iter().map(|id| member_input(*id, files)).collect()
@@ -116,12 +115,10 @@ impl<'a> ClientGroup<'a> {
             Self::Application(_) => check_application(&targets, &options),
             Self::Cluster(_) => check_against_broker(&targets[0], targets[1].file.document, &options),
             Self::Pipeline(..) => {
-                let mut violations = check_group(&targets, &options);
+                let mut findings = check_group(&targets, &options);
                 // The step `boundary` decides this rule for all clients of a pipeline.
-                violations.retain(|violation| {
-                    violation.finding.rule != rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
-                });
-                violations
+                findings.retain(|finding| finding.rule != rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS);
+                findings
             }
             Self::Files(_) | Self::Link(_) => check_group(&targets, &options),
         }

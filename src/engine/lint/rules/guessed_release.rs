@@ -6,12 +6,14 @@ use std::{
 };
 
 use crate::{
-    analysis::finding::{Finding, Outcome, Severity},
-    analysis::rule::{
-        CheckTarget, DowngradeReason, Options, Violation, check_each_client, definition::PolicyFlag, rule,
+    analysis::{
+        finding::{ClientId, Finding, Outcome, Severity},
+        rule::{CheckTarget, DowngradeReason, Options, check_each_client, definition::PolicyFlag, rule},
     },
-    base::source::Span,
-    base::version::{Version, VersionSet, release},
+    base::{
+        source::Span,
+        version::{Version, VersionSet, release},
+    },
     input::{client::ReleaseSource, document::Document},
     kafka::{KeyId, Role},
     model::effective::exists,
@@ -30,7 +32,7 @@ const LAST_WITH_SCALA_CLIENTS: Version = release!("1.1.1");
 pub(super) fn downgrade_for_guessed_release(
     target: &CheckTarget<'_>,
     options: &Options,
-    violations: &mut [Violation],
+    findings: &mut [Finding],
 ) {
     let is_scala = target.file.classification.is_scala;
     let mut likely: VersionSet = LIKELY_RELEASES.into_iter().collect();
@@ -43,14 +45,11 @@ pub(super) fn downgrade_for_guessed_release(
     let problems =
         LazyCell::new(|| OtherProblems::new(check_each_client(&target.with_releases(compared), options)));
     let reported = LazyCell::new(|| {
-        let identities = violations
-            .iter()
-            .map(|violation| (violation.client, violation.finding.rule, violation.finding.span));
+        let identities = findings.iter().map(|finding| (finding.client, finding.rule, finding.span));
         identities.collect::<HashSet<_>>()
     });
 
-    let reason_to_downgrade = |violation: &Violation| {
-        let finding = &violation.finding;
+    let reason_to_downgrade = |finding: &Finding| {
         let is_removed = PolicyFlag::RemovedSetting.applies_to(finding);
         if finding.severity == Severity::Info
             || !(is_removed || is_scala || may_vary_by_release(finding))
@@ -64,14 +63,14 @@ pub(super) fn downgrade_for_guessed_release(
 
         let is_error = finding.severity == Severity::Error;
         let accepting = likely.difference(problems.releases_with_setting_problems(finding));
-        let starting = compared.difference(problems.releases_with_error(violation));
+        let starting = compared.difference(problems.releases_with_error(finding));
         let instead = |release| {
-            let others = problems.about_same_settings(violation).filter(|other| {
+            let others = problems.about_same_settings(finding).filter(|other| {
                 other.span.is_some()
                     && other.clients.contains(release)
-                    && !reported.contains(&(violation.client, other.rule, other.span))
+                    && !reported.contains(&(finding.client, other.rule, other.span))
             });
-            others.max_by_key(|other| other.severity).map(|other| other.message.as_str())
+            others.max_by_key(|other| other.severity).map(|other| &other.message)
         };
 
         match [accepting, starting].map(|releases| newest_release_supporting_role(releases, finding)) {
@@ -83,24 +82,23 @@ pub(super) fn downgrade_for_guessed_release(
 
     let mut downgrades = Vec::new();
     let mut still_failing = HashSet::new();
-    for (index, violation) in violations.iter().enumerate() {
-        if let Some(reason) = reason_to_downgrade(violation) {
+    for (index, finding) in findings.iter().enumerate() {
+        if let Some(reason) = reason_to_downgrade(finding) {
             downgrades.push((index, reason));
-        } else if is_failure(&violation.finding) {
-            still_failing.insert(violation.client);
+        } else if is_failure(finding) {
+            still_failing.insert(finding.client);
         }
     }
 
     for (index, reason) in downgrades {
-        let violation = &mut violations[index];
+        let finding = &mut findings[index];
         // Unrelated mistakes can together stop the client on every release.
-        let fails_everywhere =
-            is_failure(&violation.finding) && !still_failing.contains(&violation.client) && {
-                let starting = compared.difference(problems.releases_with_failure(violation));
-                newest_release_supporting_role(starting, &violation.finding).is_none()
-            };
+        let fails_everywhere = is_failure(finding) && !still_failing.contains(&finding.client) && {
+            let starting = compared.difference(problems.releases_with_failure(finding));
+            newest_release_supporting_role(starting, finding).is_none()
+        };
         if !fails_everywhere {
-            violation.downgrade(reason);
+            finding.downgrade(reason);
         }
     }
 }
@@ -110,21 +108,20 @@ pub(super) fn downgrade_for_guessed_release(
 pub(super) fn downgrade_for_newer_release(
     document: &Document,
     is_java_newer: bool,
-    violations: &mut [Violation],
+    findings: &mut [Finding],
 ) {
-    for violation in violations {
-        let Some(part) = document.parts_or_self().get(violation.client) else { continue };
+    for finding in findings {
+        let Some(part) = document.parts_or_self().get(finding.client.part) else { continue };
         let is_newer = match part.non_java_clients().next() {
             Some(client) => client.release_source == ReleaseSource::Newer,
             None => is_java_newer,
         };
-        let finding = &violation.finding;
         let is_unknown = |name: &String| KeyId::named_in(part.family(), name).is_none();
         if is_newer
             && PolicyFlag::UnknownKey.applies_to(finding)
             && finding.keys.first().is_some_and(is_unknown)
         {
-            violation.downgrade(DowngradeReason::NewerRelease);
+            finding.downgrade(DowngradeReason::NewerRelease);
         }
     }
 }
@@ -151,26 +148,26 @@ fn newest_release_supporting_role(releases: VersionSet, finding: &Finding) -> Op
 
 /// The errors and warnings of a file on the compared releases.
 struct OtherProblems {
-    all: Vec<Violation>,
+    all: Vec<Finding>,
     /// The indices of the problems at each span, including those for which it is a related location.
     by_span: HashMap<Option<Span>, Vec<usize>>,
     /// The releases on which each client fails to start, by its index and role.
-    failing: HashMap<(usize, Role), VersionSet>,
+    failing: HashMap<(ClientId, Role), VersionSet>,
 }
 
 impl OtherProblems {
-    fn new(mut problems: Vec<Violation>) -> Self {
-        problems.retain(|violation| violation.finding.severity > Severity::Info);
+    fn new(mut problems: Vec<Finding>) -> Self {
+        problems.retain(|finding| finding.severity > Severity::Info);
 
         let mut by_span = HashMap::<_, Vec<_>>::new();
         let mut failing = HashMap::new();
-        for (index, Violation { finding, client, .. }) in problems.iter().enumerate() {
+        for (index, finding) in problems.iter().enumerate() {
             for span in spans(finding) {
                 by_span.entry(span).or_default().push(index);
             }
             if is_failure(finding) {
                 for role in &finding.roles {
-                    let releases = failing.entry((*client, *role)).or_insert(VersionSet::NONE);
+                    let releases = failing.entry((finding.client, *role)).or_insert(VersionSet::NONE);
                     *releases = releases.union(finding.clients);
                 }
             }
@@ -178,47 +175,40 @@ impl OtherProblems {
         Self { all: problems, by_span, failing }
     }
 
-    fn at(&self, span: Option<Span>) -> impl Iterator<Item = &Violation> {
+    fn at(&self, span: Option<Span>) -> impl Iterator<Item = &Finding> {
         self.by_span.get(&span).into_iter().flatten().map(|index| &self.all[*index])
     }
 
-    /// Returns the problems of the same client that involve one of the violation's settings.
-    fn about_same_settings<'a>(&'a self, violation: &Violation) -> impl Iterator<Item = &'a Finding> {
-        let is_same_client = |other: &&Violation| {
-            other.client == violation.client
-                && other.finding.roles.iter().any(|role| violation.finding.roles.contains(role))
+    /// Returns the problems of the same client that involve one of the finding's settings.
+    fn about_same_settings<'a>(&'a self, finding: &Finding) -> impl Iterator<Item = &'a Finding> {
+        let is_same_client = |other: &&Finding| {
+            other.client == finding.client && other.roles.iter().any(|role| finding.roles.contains(role))
         };
-        spans(&violation.finding)
-            .flat_map(|span| self.at(span))
-            .filter(is_same_client)
-            .map(|other| &other.finding)
+        spans(finding).flat_map(|span| self.at(span)).filter(is_same_client)
     }
 
     /// Returns the releases that have this error. If the error stops the client, this includes the releases on which
     /// another rule reports that the same settings stop it.
-    fn releases_with_error(&self, violation: &Violation) -> VersionSet {
-        let error = &violation.finding;
-        let same = self.at(error.span).map(|other| &other.finding).filter(|other| {
+    fn releases_with_error(&self, error: &Finding) -> VersionSet {
+        let same = self.at(error.span).filter(|other| {
             other.severity == Severity::Error
                 && (other.rule, other.span, other.keys.first())
                     == (error.rule, error.span, error.keys.first())
         });
-        let failures =
-            self.about_same_settings(violation).filter(|other| is_failure(error) && is_failure(other));
+        let failures = self.about_same_settings(error).filter(|other| is_failure(error) && is_failure(other));
         same.chain(failures).map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
     }
 
-    /// Returns the releases on which the violation's client fails to start for any reason.
-    fn releases_with_failure(&self, Violation { finding, client, .. }: &Violation) -> VersionSet {
-        let by_role = finding.roles.iter().filter_map(|role| self.failing.get(&(*client, *role)));
+    /// Returns the releases on which the finding's client fails to start for any reason.
+    fn releases_with_failure(&self, finding: &Finding) -> VersionSet {
+        let by_role = finding.roles.iter().filter_map(|role| self.failing.get(&(finding.client, *role)));
         by_role.copied().fold(VersionSet::NONE, VersionSet::union)
     }
 
     /// Returns the releases on which any of the finding's settings has an error or warning.
     fn releases_with_setting_problems(&self, finding: &Finding) -> VersionSet {
-        let problems =
-            spans(finding).flat_map(|span| self.at(span).filter(move |other| other.finding.span == span));
-        problems.map(|other| other.finding.clients).fold(VersionSet::NONE, VersionSet::union)
+        let problems = spans(finding).flat_map(|span| self.at(span).filter(move |other| other.span == span));
+        problems.map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
     }
 }
 

@@ -6,8 +6,7 @@ use std::{
 };
 
 use crate::{
-    engine::lint::load::loaded::{ClientId, LoadedFile},
-    input::client::DeclaredClient,
+    analysis::finding::ClientId, engine::lint::load::loaded::LoadedFile, input::client::DeclaredClient,
     kafka::Role,
 };
 

@@ -5,12 +5,13 @@ use std::{path::Path, sync::Arc};
 
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
+        finding::{Advice, FileId, Finding},
         rows::Requirement,
-        rule::shortfall::Shortfall,
     },
-    base::source::{Source, normalize_path},
-    base::version::{Family, VersionSet},
+    base::{
+        source::{Source, normalize_path},
+        version::{Family, VersionSet},
+    },
     engine::lint::{
         NoNotices,
         load::{inventory::Inventory, loaded::LoadedFile},
@@ -30,7 +31,7 @@ use crate::{
 };
 
 /// Reports each inherited requirement that no longer checks a client because of a nested `role`.
-pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Shortfall)> {
+pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<Finding> {
     let applied = &file.task.applied;
     let path = Path::new(file.name());
     let role = &applied.settings.role;
@@ -49,9 +50,9 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Sho
     let hidden = requirements.iter().filter_map(|requirement| {
         let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;
         let reason = format!("{} changes its role from `{lost}`", applied.project.layers[0].shown);
-        let (finding, shortfall) = requirement.unverified_finding(id, &Gap { span, role: Some(lost), ..Gap::new("role", "changed roles", reason) })?;
+        let finding = requirement.unverified_finding(id, &Gap { span, role: Some(lost), ..Gap::new("role", "changed roles", reason) }, None)?;
         let help = "give the file the same `role` in the nested ackward.toml and in the one that has the requirement";
-        Some((Finding { help: Some(help.into()), ..finding }, shortfall))
+        Some(Finding { advice: Advice::new(help), ..finding })
     });
     hidden.collect()
 }

@@ -3,7 +3,8 @@
 use std::collections::HashMap;
 
 use crate::{
-    engine::lint::load::loaded::{ClientId, LoadedFile},
+    analysis::finding::ClientId,
+    engine::lint::load::loaded::LoadedFile,
     input::{
         client::{LayeredClient, OffsetRoute},
         document::Document,

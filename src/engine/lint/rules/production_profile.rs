@@ -4,22 +4,18 @@
 
 use super::deployed_protocol::is_same_client;
 use crate::{
-    analysis::rule::{DowngradeReason, Violation},
+    analysis::{finding::Finding, rule::DowngradeReason},
     base::{rule_id, stage::Stage},
     engine::lint::load::loaded::{LoadedFile, layered_clients},
     input::{client::LayeredClient, document::Document},
 };
 
 /// Lowers a finding of `part` to an info if no profile has its settings, and one for production supplies the missing key.
-pub(crate) fn downgrade_if_production_sets_key(
-    violation: &mut Violation,
-    part: &Document,
-    files: &[LoadedFile],
-) {
-    if violation.finding.rule != rule_id::SERIALIZER_SETTING_MISSING {
+pub(crate) fn downgrade_if_production_sets_key(finding: &mut Finding, part: &Document, files: &[LoadedFile]) {
+    if finding.rule != rule_id::SERIALIZER_SETTING_MISSING {
         return;
     }
-    let Some(key) = violation.finding.keys.last() else { return };
+    let Some(key) = finding.keys.last() else { return };
     let Some(client) = part.client() else { return };
     if part.profile(None).is_some() || runs_under_a_profile(client) {
         return;
@@ -36,7 +32,7 @@ pub(crate) fn downgrade_if_production_sets_key(
         if let Some(profile) = profiles.find(|name| Stage::of_any_word(name) == Stage::Production)
             && other_part.entries().any(|entry| entry.key.ends_with(key.as_str()))
         {
-            violation.downgrade(DowngradeReason::SetInProduction { profile });
+            finding.downgrade(DowngradeReason::SetInProduction { profile });
             return;
         }
     }

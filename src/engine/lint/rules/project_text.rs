@@ -3,7 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use crate::{
-    analysis::rule::{DowngradeReason, KeyInModule, Violation},
+    analysis::{
+        finding::Finding,
+        rule::{DowngradeReason, KeyInModule},
+    },
     base::source::Source,
     engine::lint::load::loaded::LoadedFile,
     input::{
@@ -21,13 +24,13 @@ use crate::{
 
 /// Returns whether a finding of `client` stands although the application may read its key.
 pub(crate) fn stands_despite_lookups(
-    violation: &mut Violation,
+    finding: &mut Finding,
     file: &LoadedFile,
     client: &Document,
     files: &Files,
 ) -> bool {
-    let Some(span) = violation.finding.span else { return true };
-    let Some(key) = violation.key_that_code_may_read() else { return true };
+    let Some(span) = finding.span else { return true };
+    let Some(key) = finding.key_that_code_may_read() else { return true };
     let source = file.document.locate(span).0;
     if source.name() == STDIN || is_source_code(source.name()) {
         return true;
@@ -38,7 +41,7 @@ pub(crate) fn stands_despite_lookups(
     else {
         return true;
     };
-    violation.stands_despite(&KeyInModule {
+    finding.stands_despite(&KeyInModule {
         key_use,
         reader,
         reaches_client: reaches_client_whole(source, file, client),
@@ -98,9 +101,9 @@ fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -
 }
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
-pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &LoadedFile, files: &Files) {
+pub(crate) fn downgrade_if_login_is_supplied(finding: &mut Finding, file: &LoadedFile, files: &Files) {
     let source = file.document.source();
-    if !violation.lacks_login() || source.name() == STDIN {
+    if !finding.lacks_login() || source.name() == STDIN {
         return;
     }
 
@@ -109,6 +112,6 @@ pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &L
     let test = |text: &Source| supplies_login(text).then_some(());
     let search = |word| search_module(directory, word, files, test, |(), name| Some(name)).pop();
     if let Some(supplier) = search(LOGIN_SECTION).or_else(|| search(LOGIN_PROPERTY)) {
-        violation.downgrade(DowngradeReason::LoginInFile { path: &supplier });
+        finding.downgrade(DowngradeReason::LoginInFile { path: &supplier });
     }
 }

@@ -5,8 +5,8 @@
 
 use crate::{
     analysis::{
-        finding::{Finding, Severity},
-        rule::{Clause, DowngradeReason, Violation, is_about_delivery},
+        finding::{Clause, Finding, Severity},
+        rule::{DowngradeReason, is_about_delivery},
     },
     base::{
         sort::group_by_key,
@@ -26,15 +26,15 @@ use crate::{
 };
 
 /// Runs the rules on a file that has one part.
-pub(super) type Check<'a> = &'a dyn Fn(&Document) -> Vec<Violation>;
+pub(super) type Check<'a> = &'a dyn Fn(&Document) -> Vec<Finding>;
 
-/// Corrects the `violations` of a file by its second readings.
-pub(super) fn apply(violations: &mut Vec<Violation>, file: &Document, check: Check<'_>) {
-    add_weak_defaults(violations, file, check);
+/// Corrects the `findings` of a file by its second readings.
+pub(super) fn apply(findings: &mut Vec<Finding>, file: &Document, check: Check<'_>) {
+    add_weak_defaults(findings, file, check);
     if let Some(bases) = file.bases() {
         let mut together = check(&bases.stacked);
         add_weak_defaults(&mut together, &bases.stacked, check);
-        compare_with_bases(violations, bases, together);
+        compare_with_bases(findings, bases, together);
     }
 
     for (index, part) in file.parts().iter().enumerate() {
@@ -43,22 +43,23 @@ pub(super) fn apply(violations: &mut Vec<Violation>, file: &Document, check: Che
         let literals = client.overrides.iter().filter(|line| line.weak_literal.is_some());
         let by_file = group_by_key(literals.map(|line| (line.at.source.name(), line)));
         let added = by_file.into_iter().flat_map(|(_, lines)| with_overrides(&lines, client, file, check));
-        add_new(violations, index, added.collect());
+        add_new(findings, index, added.collect());
     }
 }
 
-fn add_weak_defaults(violations: &mut Vec<Violation>, file: &Document, check: Check<'_>) {
+fn add_weak_defaults(findings: &mut Vec<Finding>, file: &Document, check: Check<'_>) {
     for (index, part) in file.parts_or_self().iter().enumerate() {
-        add_new(violations, index, with_defaults(part, file, check));
+        add_new(findings, index, with_defaults(part, file, check));
     }
 }
 
-/// Adds those violations of a second reading that the part at `client` does not have yet.
-fn add_new(violations: &mut Vec<Violation>, client: usize, mut added: Vec<Violation>) {
-    added.retain(|new| {
-        !violations.iter().any(|old| old.client == client && is_same(&old.finding, &new.finding))
-    });
-    violations.extend(added.into_iter().map(|violation| Violation { client, ..violation }));
+/// Adds those findings of a second reading that the client at `part` does not have yet.
+fn add_new(findings: &mut Vec<Finding>, part: usize, mut added: Vec<Finding>) {
+    added.retain(|new| !findings.iter().any(|old| old.client.part == part && is_same(old, new)));
+    for finding in &mut added {
+        finding.client.part = part;
+    }
+    findings.extend(added);
 }
 
 fn is_same(first: &Finding, second: &Finding) -> bool {
@@ -75,27 +76,26 @@ fn spans(finding: &Finding) -> impl Iterator<Item = Span> {
     finding.span.into_iter().chain(finding.related.iter().map(|related| related.span))
 }
 
-/// Turns a violation of a second reading into an inferred warning at `span`, without the places of that reading.
-fn infer_at(mut violation: Violation, span: Span, inference: Inference) -> Violation {
-    let finding = &mut violation.finding;
+/// Turns a finding of a second reading into an inferred warning at `span`, without the places of that reading.
+fn infer_at(mut finding: Finding, span: Span, inference: Inference) -> Finding {
     if finding.span != Some(span) {
-        finding.label = Some("causes this".into());
+        finding.relabel("causes this");
     }
     finding.span = Some(span);
     finding.related.clear();
 
-    violation.downgrade(DowngradeReason::SecondReading);
-    Violation { evidence: EvidenceLevel::Inferred(inference), ..violation }
+    finding.downgrade(DowngradeReason::SecondReading);
+    Finding { evidence: EvidenceLevel::Inferred(inference), ..finding }
 }
 
 /// Lowers the findings that a fragment has only alone, and adds those that its lines cause only above its bases.
-fn compare_with_bases(violations: &mut Vec<Violation>, bases: &Bases, mut together: Vec<Violation>) {
-    for alone in &mut *violations {
-        match together.iter().find(|other| is_same(&alone.finding, &other.finding)) {
+fn compare_with_bases(findings: &mut Vec<Finding>, bases: &Bases, mut together: Vec<Finding>) {
+    for alone in &mut *findings {
+        match together.iter().find(|other| is_same(alone, other)) {
             // Removing a line would bring back the value of a base.
-            Some(other) if other.finding.fix.is_none() => alone.finding.fix = None,
+            Some(other) if other.fix.is_none() => alone.fix = None,
             Some(_) => {}
-            None if bases.may_be_replaced || alone.finding.severity == Severity::Info => {}
+            None if bases.may_be_replaced || alone.severity == Severity::Info => {}
             None => {
                 alone.evidence = EvidenceLevel::Inferred(Inference::UndeclaredBases);
                 alone.downgrade(DowngradeReason::OnlyWithoutBases);
@@ -103,20 +103,18 @@ fn compare_with_bases(violations: &mut Vec<Violation>, bases: &Bases, mut togeth
         }
     }
 
-    together.retain(|other| {
-        is_delivery_mistake(&other.finding)
-            && !violations.iter().any(|alone| is_same(&alone.finding, &other.finding))
-    });
-    for violation in together {
-        let lines = violation.finding.keys.iter().filter_map(|key| bases.client().last(key));
+    together
+        .retain(|other| is_delivery_mistake(other) && !findings.iter().any(|alone| is_same(alone, other)));
+    for finding in together {
+        let lines = finding.keys.iter().filter_map(|key| bases.client().last(key));
         let (inherited, own): (Vec<_>, Vec<_>) = lines.partition(|entry| bases.is_inherited(*entry));
         // A value that is right by itself, such as `acks=all`, is the least likely cause.
         let is_weak = |entry: &&Entry<'_>| Weakening::of(entry.key, entry.value.trim()).is_some();
         let Some(cause) = own.iter().find(is_weak).or(own.first()) else { continue };
 
-        let mut violation = infer_at(violation, cause.span(), Inference::UndeclaredBases);
-        violation.advise(Clause::Note(describe_assumed_lines(&inherited, bases)));
-        violations.push(violation);
+        let mut finding = infer_at(finding, cause.span(), Inference::UndeclaredBases);
+        finding.advise(Clause::Note(describe_assumed_lines(&inherited, bases)));
+        findings.push(finding);
     }
 }
 
@@ -130,7 +128,7 @@ fn describe_assumed_lines(inherited: &[Entry<'_>], bases: &Bases) -> String {
 }
 
 /// Returns the mistakes of a plain client if its placeholders take their weak defaults, as in `${ACKS:1}`.
-fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Violation> {
+fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Finding> {
     if file.syntax() != Syntax::Properties || !part.is_whole_file() {
         return Vec::new();
     }
@@ -151,14 +149,14 @@ fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Viol
     }
 
     let second = attach(file.shared_copy().copy(), vec![client]);
-    let mut violations = check(&second);
-    violations.retain_mut(|Violation { finding, .. }| {
+    let mut findings = check(&second);
+    findings.retain_mut(|finding| {
         finding.fix = None;
         move_spans(finding, &second, file);
         is_delivery_mistake(finding)
             && spans(finding).any(|span| weak.iter().any(|(entry, _)| entry.span() == span))
     });
-    violations
+    findings
 }
 
 /// Returns the default of a value that is one placeholder, if it takes a guarantee away.
@@ -175,7 +173,7 @@ fn with_overrides(
     client: &LayeredClient,
     file: &Document,
     check: Check<'_>,
-) -> Vec<Violation> {
+) -> Vec<Finding> {
     let source = &lines[0].at.source;
     if Stage::preferring_production(source.name()).is_early() {
         return Vec::new();
@@ -204,17 +202,17 @@ fn with_overrides(
         file.source_map()?.global_span(source, lines[found_in.line_at(local.start) - 1].at.span)
     };
 
-    let mut violations = Vec::new();
-    for mut violation in check(&second) {
-        let cause = spans(&violation.finding).find_map(span_of_override);
+    let mut findings = Vec::new();
+    for mut finding in check(&second) {
+        let cause = spans(&finding).find_map(span_of_override);
         if let Some(span) = cause
-            && is_delivery_mistake(&violation.finding)
+            && is_delivery_mistake(&finding)
         {
-            violation.finding.span = violation.finding.span.and_then(span_of_override);
-            violations.push(infer_at(violation, span, Inference::Override));
+            finding.span = finding.span.and_then(span_of_override);
+            findings.push(infer_at(finding, span, Inference::Override));
         }
     }
-    violations
+    findings
 }
 
 /// Converts the spans of a finding from those of the document `from` to those of `to`, which has the same files.

@@ -9,23 +9,27 @@ use std::{
 use aho_corasick::AhoCorasick;
 use foldhash::HashSet;
 
-use super::only_broker::is_only_controller;
-use super::{context::Context, members::Member};
+use super::{context::Context, members::Member, only_broker::is_only_controller};
 use crate::{
-    base::sort::group_by_key,
-    base::source::{Source, normalize_path},
-    base::text::and_more,
-    base::vfs::FileKind,
+    analysis::finding::ClientId,
+    base::{
+        sort::group_by_key,
+        source::{Source, normalize_path},
+        text::and_more,
+        vfs::FileKind,
+    },
     engine::lint::{
         Error, Notices,
         load::{
             inventory::Inventory,
-            loaded::{ClientId, Interest, LoadedFile},
+            loaded::{Interest, LoadedFile},
         },
         request::file_request::FileRequest,
     },
-    input::document::{ClientKind, Document},
-    input::reader,
+    input::{
+        document::{ClientKind, Document},
+        reader,
+    },
     kafka::{BrokerSetting, Role, java_trim, key},
 };
 

@@ -53,8 +53,8 @@ impl Sizing {
         {
             format!("set max.poll.interval.ms={}", interval.get())
         } else {
-            let help = first.help.as_deref().unwrap_or(&first.message);
-            SecretsCache::new(&run.report).file(first.file).scrub(help).into_owned()
+            let help = first.help().unwrap_or_else(|| first.message.to_string());
+            SecretsCache::new(&run.report).file(first.file).scrub(&help).into_owned()
         };
         let step = format!("{}{line}: {advice}", source.name());
         Ok(Some(Failure { step, others: failing.len() - 1 }))

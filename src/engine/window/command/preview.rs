@@ -62,7 +62,7 @@ impl<'a> Preview<'a> {
         }
         let Some(finding) = first else { return Ok(None) };
 
-        let help = finding.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
+        let help = finding.help().as_deref().map(|help| format!("; {help}")).unwrap_or_default();
         let text = format!("{}: {}{help}", after.file(finding.file).source().name(), finding.message);
         Ok(Some(SecretsCache::new(&after).file(finding.file).scrub(&text).into_owned()))
     }
@@ -99,9 +99,9 @@ impl<'a> Preview<'a> {
             notes.push(Note {
                 severity: finding.severity,
                 rule: Some(finding.rule),
-                help: finding.help.as_deref().map(scrub),
+                help: finding.help().as_deref().map(scrub),
                 place: Some((file.source().name().into(), line)),
-                ..Note::info(scrub(&finding.message))
+                ..Note::info(scrub(&finding.message.to_string()))
             });
         }
         Ok(notes)

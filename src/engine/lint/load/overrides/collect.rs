@@ -10,11 +10,12 @@ use super::{
     suppliers::suppliers,
 };
 use crate::{
+    analysis::finding::ClientId,
     base::{
         sort::group_by_key,
         source::{Source, Span},
     },
-    engine::lint::load::loaded::{ClientId, LoadedFile},
+    engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
         client::{

@@ -1,7 +1,8 @@
 //! Resolves a client with and without a line's value, to see what that line can change.
 
 use crate::{
-    engine::lint::load::loaded::{ClientId, LoadedFile},
+    analysis::finding::ClientId,
+    engine::lint::load::loaded::LoadedFile,
     input::{
         document::UNKNOWN,
         evidence::{Weakening, literal},

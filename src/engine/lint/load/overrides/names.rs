@@ -14,9 +14,10 @@ use super::{
     suppliers::suppliers,
 };
 use crate::{
+    analysis::finding::ClientId,
     base::source::{Source, Span, file_name},
     engine::lint::{
-        load::loaded::{ClientId, LoadedFile, layered_clients},
+        load::loaded::{LoadedFile, layered_clients},
         request::rendering::renders::Renders,
     },
     input::{

@@ -7,8 +7,9 @@ use std::{
 };
 
 use crate::{
+    analysis::finding::ClientId,
     engine::lint::{
-        load::loaded::{ClientId, LoadedFile},
+        load::loaded::LoadedFile,
         request::rendering::renders::{RenderedFile, Renders},
     },
     input::{

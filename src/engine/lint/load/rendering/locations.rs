@@ -3,13 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use crate::{
-    analysis::rows::ListedGuarantee,
     analysis::{
-        finding::{FileId, Finding},
+        finding::{ClientId, FileId, Finding},
         report::{NotChecked, Secrets},
-        rows::ListedClient,
-        rule::Violation,
-        suppress::silence_with_demands,
+        rows::{ListedClient, ListedGuarantee},
+        suppress::silence,
     },
     base::{
         sort::{group_by_key, sorted_unique},
@@ -18,7 +16,7 @@ use crate::{
     engine::lint::{
         load::{
             inventory::Inventory,
-            loaded::{ClientId, Interest, LoadedFile},
+            loaded::{Interest, LoadedFile},
             skipped::file_gaps,
         },
         request::rendering::renders::RenderedFile,
@@ -146,14 +144,14 @@ pub(crate) fn manifest_name(file: &RenderedFile, inventory: &Inventory) -> Strin
 
 /// Moves a finding and its related locations out of rendered text. Returns the places whose text may be shown.
 pub(crate) fn move_finding(
-    violation: &mut Violation,
+    finding: &mut Finding,
     client: ClientId,
     inventory: &Inventory,
 ) -> Vec<(FileId, Span)> {
     let part = client.document(&inventory.files);
     let document = |id: FileId| &*inventory.files[id.0].document;
     let is_rendered = |id: FileId| inventory.renders.file(document(id)).is_some();
-    let first = document(violation.finding.file);
+    let first = document(finding.file);
 
     let mut public = Vec::new();
     let mut locate = |setting: &RenderedSetting<'_>, span| {
@@ -165,7 +163,6 @@ pub(crate) fn move_finding(
     };
 
     // Move the related locations, and drop those that remain in rendered text.
-    let finding = &mut violation.finding;
     finding.related.retain_mut(|related| {
         let setting = RenderedSetting::at(related.span, document(related.file), part, inventory);
         if let Some(place) = setting.and_then(|setting| locate(&setting, related.span)) {
@@ -193,8 +190,9 @@ pub(crate) fn move_finding(
             finding.file = id;
             finding.span = Some(span);
             // The label of such a requirement says that the key is not set.
-            if violation.shortfall.as_ref().is_some_and(|facts| !facts.is_set) {
+            if finding.shortfall.as_ref().is_some_and(|facts| !facts.is_set) {
                 finding.label = None;
+                finding.lacks_first_key = false;
             }
         } else {
             move_to_manifest(finding, file, setting.as_ref(), inventory);
@@ -211,11 +209,11 @@ pub(crate) fn move_finding(
     }
 
     let secrets = environment.map(|_| [first, part].map(Secrets::of));
-    reword(violation, |text| {
+    reword(finding, |text| {
         let text = inventory.renders.reword(text, part);
         secrets.iter().flatten().fold(text, |text, secrets| secrets.scrub(&text).into_owned())
     });
-    move_to_suppression(violation, comment_places, inventory);
+    move_to_suppression(finding, comment_places, inventory);
     public
 }
 
@@ -239,34 +237,28 @@ fn move_to_manifest(
 
     if file.render.output.is_ok() {
         let text = setting.map(|setting| format!("`{}` ", setting.quote())).unwrap_or_default();
-        finding.message = format!("{} ({text}in {})", finding.message, file.title());
+        finding.message.remark(format!("{text}in {}", file.title()));
     }
 }
 
 /// Moves a finding to the first of `places` at which a comment suppresses it.
-fn move_to_suppression(
-    violation: &mut Violation,
-    places: Vec<(PathBuf, Option<Span>)>,
-    inventory: &Inventory,
-) {
-    let Violation { finding, shortfall, .. } = violation;
-    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
+fn move_to_suppression(finding: &mut Finding, places: Vec<(PathBuf, Option<Span>)>, inventory: &Inventory) {
     let places = places.into_iter().filter_map(|(path, span)| Some((file_id(&path, inventory)?, span)));
     let suppressed = places.filter(|(file, _)| *file != finding.file).find_map(|(file, span)| {
         let moved = vec![Finding { file, span, ..finding.clone() }];
-        silence_with_demands(&inventory.files[file.0].document, file, moved, &demands).1.pop()
+        silence(&inventory.files[file.0].document, file, moved).1.pop()
     });
     if let Some(suppressed) = suppressed {
         *finding = suppressed.finding;
     }
 }
 
-fn reword(Violation { finding, advice, shortfall, .. }: &mut Violation, change: impl Fn(&str) -> String) {
-    let unmet = shortfall.iter_mut().filter_map(|facts| Some(&mut facts.requirement.as_mut()?.cause));
-    for text in unmet.chain([&mut finding.message]).chain(&mut finding.keys).chain(advice.texts_mut()) {
+fn reword(finding: &mut Finding, change: impl Fn(&str) -> String) {
+    finding.message.reword(&change);
+    let unmet = finding.shortfall.iter_mut().filter_map(|facts| Some(&mut facts.requirement.as_mut()?.cause));
+    for text in unmet.chain(&mut finding.keys).chain(finding.advice.texts_mut()) {
         *text = change(text);
     }
-    advice.write_to(finding);
     if let Some(label) = &mut finding.label {
         *label = change(label).into();
     }

@@ -16,10 +16,11 @@ use super::{
     },
 };
 use crate::{
+    analysis::finding::ClientId,
     base::source::{Span, file_name},
     engine::lint::{
         load::{
-            loaded::{ClientId, LoadedFile, layered_clients},
+            loaded::{LoadedFile, layered_clients},
             overrides::{Change, Overrides, is_timeout},
         },
         request::file_request::FileRequest,

@@ -1,48 +1,24 @@
-//! Merges the violations that several clients share, and keeps track of those clients.
+//! Merges the findings that several clients share, and keeps track of those clients.
 
 use std::{
-    collections::{BTreeSet, HashMap, hash_map::Entry},
+    collections::{HashMap, hash_map::Entry},
     path::Path,
 };
 
 use super::finding_settings::FindingSettings;
 use crate::{
-    analysis::{
-        finding::{Edit, FileId, Finding},
-        rule::Violation,
-    },
+    analysis::finding::{ClientId, Edit, Finding},
     base::rule_id,
-    base::source::Span,
-    engine::lint::load::{
-        inventory::Inventory,
-        loaded::{ClientId, LoadedFile},
-    },
+    engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
     input::document::Document,
 };
 
-/// A rule violation and the client in which it was found.
-pub(super) struct ClientViolation {
-    pub(super) violation: Violation,
-    pub(super) client: ClientId,
-    pub(super) is_affected: bool,
-    /// The other clients with the same finding.
-    pub(super) also_in: Vec<ClientId>,
-    /// The locations in charts and overlays that hold the finding's values. Only values that may be shown are
-    /// included.
-    pub(super) public: Vec<(FileId, Span)>,
-    /// The reasons why a timeout does not fit its saved window.
-    pub(super) problems: BTreeSet<String>,
-}
-
 /// Merges the requirement findings about an unset key that occur both in a module and in a container that runs it.
 /// The module's finding is kept.
-pub(super) fn merge_deployed_defaults(
-    by_file: Vec<Vec<ClientViolation>>,
-    files: &[LoadedFile],
-) -> Vec<ClientViolation> {
-    let part = |violation: &ClientViolation| violation.client.document(files);
-    let key = |candidate: &ClientViolation| {
-        let Violation { finding: Finding { message, keys, .. }, shortfall, .. } = &candidate.violation;
+pub(super) fn merge_deployed_defaults(by_file: Vec<Vec<Finding>>, files: &[LoadedFile]) -> Vec<Finding> {
+    let part = |finding: &Finding| finding.client.document(files);
+    let key = |candidate: &Finding| {
+        let Finding { message, keys, shortfall, .. } = candidate;
         let is_unset = shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty();
         is_unset.then(|| {
             let part = part(candidate);
@@ -50,35 +26,32 @@ pub(super) fn merge_deployed_defaults(
         })
     };
 
-    let (deployed, mut merged): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|violation| {
-        key(violation).is_some()
-            && part(violation).client().is_some_and(|client| client.deployed_module.is_some())
+    let (deployed, mut merged): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|finding| {
+        key(finding).is_some()
+            && part(finding).client().is_some_and(|client| client.deployed_module.is_some())
     });
     let positions: HashMap<_, _> =
-        merged.iter().enumerate().filter_map(|(index, violation)| Some((key(violation)?, index))).collect();
-    for violation in deployed {
-        match key(&violation).and_then(|key| positions.get(&key)) {
-            Some(index) => merged[*index].merge(&violation),
-            None => merged.push(violation),
+        merged.iter().enumerate().filter_map(|(index, finding)| Some((key(finding)?, index))).collect();
+    for finding in deployed {
+        match key(&finding).and_then(|key| positions.get(&key)) {
+            Some(index) => merged[*index].merge(&finding),
+            None => merged.push(finding),
         }
     }
     merged
 }
 
 /// Merges a rendered connector's requirement finding into that of its worker, whose line sets the value.
-pub(super) fn merge_inherited_from_workers(
-    violations: Vec<ClientViolation>,
-    inventory: &Inventory,
-) -> Vec<ClientViolation> {
-    let (inherited, mut merged): (Vec<_>, Vec<_>) = violations.into_iter().partition(|candidate| {
-        candidate.violation.shortfall.as_ref().is_some_and(|facts| facts.is_from_worker)
+pub(super) fn merge_inherited_from_workers(findings: Vec<Finding>, inventory: &Inventory) -> Vec<Finding> {
+    let (inherited, mut merged): (Vec<_>, Vec<_>) = findings.into_iter().partition(|candidate| {
+        candidate.shortfall.as_ref().is_some_and(|facts| facts.is_from_worker)
             && rendered_environment(candidate.client, &inventory.files).is_some()
     });
 
     for of_connector in inherited {
-        let is_cause = |other: &&mut ClientViolation| {
-            let Some(effect) = &of_connector.violation.shortfall else { return false };
-            other.violation.shortfall.as_ref().is_some_and(|cause| effect.has_same_cause(cause))
+        let is_cause = |other: &&mut Finding| {
+            let Some(effect) = &of_connector.shortfall else { return false };
+            other.shortfall.as_ref().is_some_and(|cause| effect.has_same_cause(cause))
                 && inventory.links.contains(&(of_connector.client, other.client))
         };
         match merged.iter_mut().find(is_cause) {
@@ -98,67 +71,48 @@ pub(super) fn rendered_environment(client: ClientId, files: &[LoadedFile]) -> Op
 
 /// Merges identical findings of several clients at one location. Keeps the most severe, preferring a client
 /// without a profile.
-pub(super) fn merge_duplicates(
-    mut violations: Vec<ClientViolation>,
-    files: &[LoadedFile],
-) -> Vec<ClientViolation> {
-    if violations.len() < 2 {
-        return violations;
+pub(super) fn merge_duplicates(mut findings: Vec<Finding>, files: &[LoadedFile]) -> Vec<Finding> {
+    if findings.len() < 2 {
+        return findings;
     }
 
-    violations.sort_by_key(|ClientViolation { violation, client, .. }| {
+    findings.sort_by_key(|finding| {
+        let client = &finding.client;
         let file = &files[client.file];
-        let severity = std::cmp::Reverse(violation.finding.severity);
+        let severity = std::cmp::Reverse(finding.severity);
         // Prefer the application's client to its container's, because its help text suits the application's
         // files.
         let directory = |index: usize| Path::new(files[index].name()).parent();
-        let is_remote = directory(client.file) != directory(violation.finding.file.0);
+        let is_remote = directory(client.file) != directory(finding.file.0);
         let profile = file.part(*client).profile(None);
-        (severity, violation.evidence, profile, is_remote, file.name())
+        (severity, finding.evidence, profile, is_remote, file.name())
     });
 
-    let mut merged: Vec<ClientViolation> = Vec::with_capacity(violations.len());
+    let mut merged: Vec<Finding> = Vec::with_capacity(findings.len());
     let mut positions: HashMap<_, usize> = HashMap::new();
-    for violation in violations {
-        let Finding { rule, span, message, .. } = violation.finding();
-        match positions.entry((*rule, *span, message.clone())) {
-            Entry::Occupied(first) if violation.is_duplicate_of(&merged[*first.get()]) => {
+    for finding in findings {
+        match positions.entry(finding.appearance()) {
+            Entry::Occupied(first) if finding.is_duplicate_of(&merged[*first.get()]) => {
                 let first = &mut merged[*first.get()];
                 // The services that load a shared line may use different releases.
-                if violation.client.document(files).declared().is_some() {
-                    let finding = &mut first.violation.finding;
-                    finding.clients = finding.clients.union(violation.finding().clients);
+                if finding.client.document(files).declared().is_some() {
+                    first.clients = first.clients.union(finding.clients);
                 }
-                first.merge(&violation);
+                first.merge(&finding);
             }
             entry => {
                 entry.or_insert(merged.len());
-                merged.push(violation);
+                merged.push(finding);
             }
         }
     }
     merged
 }
 
-impl ClientViolation {
-    pub(super) fn new(violation: Violation, client: ClientId, is_affected: bool) -> Self {
-        Self {
-            violation,
-            client,
-            is_affected,
-            also_in: Vec::new(),
-            public: Vec::new(),
-            problems: BTreeSet::new(),
-        }
-    }
-
-    pub(super) fn finding(&self) -> &Finding {
-        &self.violation.finding
-    }
-
+impl Finding {
     /// Returns the settings that apply to the finding where it now is.
     pub(super) fn settings(&self, files: &[LoadedFile]) -> FindingSettings {
-        let file = &files[self.violation.finding.file.0].task;
+        let file = &files[self.file.0].task;
         let of_client = |id: &ClientId| {
             let listing = &files[id.file];
             FindingSettings::of_client(listing.part(*id).declared(), &listing.task, file)
@@ -166,28 +120,19 @@ impl ClientViolation {
         self.also_in.iter().map(of_client).fold(of_client(&self.client), FindingSettings::and)
     }
 
-    /// Whether this violation duplicates `first`. One client's findings for different roles or releases are
+    /// Whether this finding duplicates `first`. One client's findings for different roles or releases are
     /// not duplicates, even with the same message.
     fn is_duplicate_of(&self, first: &Self) -> bool {
-        let this = self.finding();
-        let other = first.finding();
         self.client != first.client
-            || (&this.roles, this.clients, &this.inner) == (&other.roles, other.clients, &other.inner)
+            || (&self.roles, self.clients, &self.inner) == (&first.roles, first.clients, &first.inner)
     }
 
     fn merge(&mut self, repeat: &Self) {
         self.is_affected |= repeat.is_affected;
-        self.problems.extend(repeat.problems.iter().cloned());
-        let corrections = &mut self.violation.corrections;
-        for correction in &repeat.violation.corrections {
-            if !corrections.contains(correction) {
-                corrections.push(correction.clone());
-            }
-        }
-        if let (Some(kept), Some(repeated)) = (&mut self.violation.shortfall, &repeat.violation.shortfall) {
-            kept.clients.extend_from_slice(&repeated.clients);
-        }
-        self.also_in.extend(repeat.also_in.iter().chain([&repeat.client]));
+        self.reach.causes.problems.extend(repeat.reach.causes.problems.iter().cloned());
+        self.add_corrections(&repeat.corrections);
+        self.add_clients_falling_short(repeat);
+        self.also_in.extend(repeat.client_ids());
     }
 
     /// Marks a fix as unsafe if it edits a setting shared with clients in another file that do not have this
@@ -198,11 +143,11 @@ impl ClientViolation {
         dependents: &HashMap<usize, Vec<usize>>,
     ) {
         // The plan of a window has already judged the other clients of its line.
-        if self.violation.finding.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT {
+        if self.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT {
             return;
         }
 
-        let Some(fix) = self.violation.finding.fix.as_mut().filter(|fix| fix.safe) else { return };
+        let Some(fix) = self.fix.as_mut().filter(|fix| fix.safe) else { return };
         if let Some(declared) = self.client.document(files).declared() {
             fix.safe = fix.edits.iter().all(|edit| {
                 let name = files[edit.file.0].document.source().name();

@@ -1,40 +1,18 @@
-//! A finding with its evidence, before it is assigned to a file of the report.
+//! Lowers a finding for a reason outside its client's settings.
 
 use crate::{
-    analysis::finding::{Finding, Outcome, Severity},
-    analysis::rule::{
-        advice::{Advice, Clause},
-        definition::PolicyFlag,
-        shortfall::Shortfall,
+    analysis::{
+        finding::{Advice, Clause, Finding, Message, Outcome, Severity},
+        rule::definition::PolicyFlag,
     },
     base::{
         text,
         version::{Version, VersionSet},
     },
-    input::client::{Correction, EvidenceLevel},
+    input::client::EvidenceLevel,
 };
 
-/// One client's violation of a rule, after the policy was applied.
-///
-/// It wraps a finished `Finding` with the evidence that its settings reach a client, and with that client's
-/// index, so that later steps can merge the findings that several clients share.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Violation {
-    pub(crate) finding: Finding,
-    /// The parts of the finding's help.
-    pub(crate) advice: Advice,
-    pub(crate) evidence: EvidenceLevel,
-    /// The index of the client among those that were checked together.
-    pub(crate) client: usize,
-    /// The facts behind the finding, if it is about a requirement.
-    pub(crate) shortfall: Option<Box<Shortfall>>,
-    /// The reason why the severity was lowered, if it was.
-    pub(crate) lowered: Option<&'static str>,
-    /// The changes to the client that following the advice makes, if they may leave a step for the user.
-    pub(crate) corrections: Vec<Correction>,
-}
-
-/// A reason to lower a violation's severity, based on context outside the client's settings.
+/// A reason to lower a finding's severity, based on context outside the client's settings.
 #[derive(Clone, Copy)]
 pub(crate) enum DowngradeReason<'a> {
     /// The client was checked against the brokers in its file, but may connect to others.
@@ -45,7 +23,7 @@ pub(crate) enum DowngradeReason<'a> {
     AcceptedBy(Version),
     /// The release is a guess, and this other release does not have the error. The message describes the problem
     /// that the settings cause there instead, if any.
-    NoErrorOn(Version, Option<&'a str>),
+    NoErrorOn(Version, Option<&'a Message>),
     /// The client's release is newer than any known one, so it may have a key that is unknown here.
     NewerRelease,
     /// A source file may set the missing key.
@@ -68,88 +46,54 @@ pub(crate) enum DowngradeReason<'a> {
     SecondReading,
 }
 
-impl Violation {
-    pub(crate) fn new(finding: Finding, evidence: EvidenceLevel) -> Self {
-        let advice = Advice::of_plain(&finding);
-        Self { finding, advice, evidence, client: 0, shortfall: None, lowered: None, corrections: Vec::new() }
-    }
-
+impl Finding {
     /// Whether this asks for a release although the client is in doubt too, so that an answer would settle nothing.
     pub(crate) fn is_needless_question(&self) -> bool {
-        let is_lowered_to_info = self.lowered.is_some() && self.finding.severity == Severity::Info;
-        PolicyFlag::AsksForRelease.applies_to(&self.finding)
+        let is_lowered_to_info = self.lowered.is_some() && self.severity == Severity::Info;
+        PolicyFlag::AsksForRelease.applies_to(self)
             && (self.evidence != EvidenceLevel::Observed || is_lowered_to_info)
-    }
-
-    /// Adds a clause to the help.
-    pub(crate) fn advise(&mut self, clause: Clause) {
-        self.advice.add(clause, &mut self.finding);
-    }
-
-    pub(crate) fn replace_advice(&mut self, advice: Advice) {
-        advice.write_to(&mut self.finding);
-        self.advice = advice;
     }
 
     /// Caps the severity according to `reason` and, for most reasons, explains it in the message or the help.
     pub(crate) fn downgrade(&mut self, reason: DowngradeReason<'_>) {
-        let finding = &mut self.finding;
-        let (highest, cause) = reason.severity_limit(finding);
-        if finding.severity > highest {
-            finding.severity = highest;
+        let (highest, cause) = reason.severity_limit(self);
+        if self.severity > highest {
+            self.severity = highest;
             self.lowered = Some(cause);
         }
 
         // The edit is right only on the guessed release, and may break the client on the real one.
         if matches!(reason, DowngradeReason::AcceptedBy(_) | DowngradeReason::RemovedSetting) {
-            finding.fix = None;
+            self.fix = None;
         }
 
-        let affected = || text::format_releases(finding.clients, VersionSet::ALL);
         match reason {
             DowngradeReason::AcceptedBy(other) | DowngradeReason::NoErrorOn(other, None) => {
-                finding.message = format!("{} (on {}, not on {other})", finding.message, affected());
+                let affected = text::format_releases(self.clients, VersionSet::ALL);
+                self.message.remark(format!("on {affected}, not on {other}"));
             }
-            DowngradeReason::NoErrorOn(other, Some(instead)) => {
-                let subject = finding.message.split(' ').next().filter(|word| word.contains('='));
-                finding.message = match subject.and_then(|word| Some((word, instead.strip_prefix(word)?))) {
-                    // The label and the help give the cause, so the message only compares the results.
-                    Some((setting, rest))
-                        if finding.outcome == Outcome::RefusesToStart && finding.label.is_some() =>
-                    {
-                        let effect = rest.split(": ").next().unwrap_or(rest);
-                        format!("{setting} prevents start-up on {}; on {other}, it{effect}", affected())
-                    }
-                    Some((_, rest)) => {
-                        format!("on {}, {}; on {other}, it{rest}", affected(), finding.message)
-                    }
-                    None => format!("on {}, {}; on {other}, {instead}", affected(), finding.message),
-                };
-            }
+            DowngradeReason::NoErrorOn(other, Some(instead)) => self.compare_with_release(other, instead),
             DowngradeReason::NewerRelease => {
-                finding.message = format!("{} (unless the newer release has it)", finding.message);
-                finding.fix = None;
+                self.message.remark("unless the newer release has it".into());
+                self.fix = None;
             }
             DowngradeReason::SetInCode { key, path } => {
-                finding.fix = None;
-                self.replace_advice(Advice::new(format!("check that {path} sets {key} for this client")));
+                self.fix = None;
+                self.advice = Advice::new(format!("check that {path} sets {key} for this client"));
                 self.corrections.clear();
             }
             DowngradeReason::LoginInFile { path } => {
-                self.replace_advice(Advice::new(format!(
-                    "check that this client gets its login through {path}"
-                )));
+                self.advice = Advice::new(format!("check that this client gets its login through {path}"));
             }
             DowngradeReason::ProtocolInWorkload { path } => {
-                finding.fix = None;
-                self.replace_advice(Advice::new(format!(
+                self.fix = None;
+                self.advice = Advice::new(format!(
                     "{path} sets security.protocol; set it wherever else this client needs it"
-                )));
+                ));
             }
             DowngradeReason::ProtocolIsFallback => {
-                self.replace_advice(Advice::new(
-                    "check that each deployment replaces the fallback of security.protocol",
-                ));
+                self.advice =
+                    Advice::new("check that each deployment replaces the fallback of security.protocol");
             }
             DowngradeReason::SetInProduction { profile } => {
                 self.advise(Clause::Note(format!(
@@ -157,17 +101,35 @@ impl Violation {
                 )));
             }
             DowngradeReason::OnlyWithoutBases => {
-                finding.fix = None;
-                self.replace_advice(Advice::new(
-                    "if other files are loaded first, declare them in [[properties]]",
-                ));
+                self.fix = None;
+                self.advice = Advice::new("if other files are loaded first, declare them in [[properties]]");
                 self.corrections.clear();
             }
-            DowngradeReason::SecondReading => finding.fix = None,
+            DowngradeReason::SecondReading => self.fix = None,
             DowngradeReason::OtherBrokers
             | DowngradeReason::RemovedSetting
             | DowngradeReason::KeyInCode
             | DowngradeReason::UncertainLimit => {}
+        }
+    }
+
+    /// Adds to the message that the release `other` has the problem `instead`.
+    fn compare_with_release(&mut self, other: Version, instead: &Message) {
+        let affected = text::format_releases(self.clients, VersionSet::ALL);
+        let Some(setting) = instead.setting().filter(|setting| self.message.setting() == Some(setting))
+        else {
+            return self.message.restate(|text| format!("on {affected}, {text}; on {other}, {instead}"));
+        };
+
+        let effect = instead.effect();
+        if self.outcome == Outcome::RefusesToStart && self.label.is_some() {
+            // The label and the help give the cause, so the message only compares the results.
+            let result = effect.split(": ").next().unwrap_or(effect);
+            self.message = Message::from(
+                format!("{setting} prevents start-up on {affected}; on {other}, it {result}").as_str(),
+            );
+        } else {
+            self.message.restate(|text| format!("on {affected}, {text}; on {other}, it {effect}"));
         }
     }
 }

@@ -1,19 +1,16 @@
 //! The typed facts behind a finding about a requirement or a lost guarantee.
 
-use super::{
-    definition::Argument, evaluation::ClientKey, message::Details, required_value::PROCESSING_GUARANTEE,
-};
+use super::clients::ClientKey;
 use crate::{
     base::source::Span,
-    input::client::Correction,
     input::document::{Document, describe_environments},
-    kafka::{DeliveryGuarantee, KeyId},
+    kafka::KeyId,
     model::effective::Setting,
     model::framework::SET_BY_WORKER,
 };
 
 /// Describes how a client falls short of a requirement, or of its own guarantees at the base revision.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "separate facts about a finding, not states")]
 pub(crate) struct Shortfall {
     /// The requirement, or `None` for a lost guarantee.
@@ -40,11 +37,11 @@ pub(crate) struct Shortfall {
     pub(crate) clients: Vec<ClientKey>,
     /// The override that is responsible. The finding is reported there.
     pub(crate) overriding: Option<OverridePlace>,
-    /// The settings that take effect if the user follows the help.
-    pub(crate) corrections: Vec<Correction>,
+    /// The reason for a lost guarantee, with which its message ends.
+    pub(crate) loss_reason: Option<String>,
 }
 
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct OverridePlace {
     pub(crate) file: String,
     pub(crate) span: Span,
@@ -53,7 +50,7 @@ pub(crate) struct OverridePlace {
 }
 
 /// The part of a requirement that one finding reports.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct UnmetRequirement {
     /// The place where the requirement is declared.
     pub(crate) origin: String,
@@ -78,16 +75,6 @@ impl Shortfall {
             is_certain: status.holds == Some(false),
             ..Self::default()
         }
-    }
-
-    /// Describes unmet demands, from the arguments of their finding's message.
-    pub(in crate::analysis) fn of_requirement(demands: Vec<&'static str>, details: &Details) -> Self {
-        let [origin, condition, client, cause] =
-            [Argument::Owner, Argument::Accepted, Argument::Client, Argument::Fault]
-                .map(|argument| details.argument(argument).unwrap_or_default().to_owned());
-        let has_remedy = details.argument(Argument::Meant).is_some();
-        let unmet = UnmetRequirement { origin, demands, condition, client, cause, has_remedy };
-        Self { requirement: Some(unmet), corrections: details.corrections.clone(), ..Self::default() }
     }
 
     /// Records the setting that is responsible. If `has_caveat` is true, the cause is a framework that removes the
@@ -135,20 +122,4 @@ impl Shortfall {
     pub(crate) fn demands(&self) -> &[&'static str] {
         self.requirement.as_ref().map_or(&[], |requirement| &requirement.demands)
     }
-}
-
-/// Returns the demands that are not client settings.
-fn special_demands() -> impl Iterator<Item = &'static str> {
-    DeliveryGuarantee::ALL.into_iter().map(DeliveryGuarantee::name).chain([PROCESSING_GUARANTEE])
-}
-
-/// Returns the canonical name of a guarantee or a setting.
-pub(crate) fn demand_named(name: &str) -> Option<&'static str> {
-    let setting = || KeyId::named_in_any_family(name).next().map(|key| key.java_or_self().name());
-    special_demands().find(|demand| *demand == name).or_else(setting)
-}
-
-/// Returns the guarantee or setting that is closest to `name`, if one is similar enough.
-pub(crate) fn suggest_demand(name: &str) -> Option<&'static str> {
-    super::nearest::closest_word(special_demands().chain(KeyId::all().map(KeyId::name)), name)
 }

@@ -112,7 +112,7 @@ impl RemainingStep {
         }
     }
 
-    pub(super) const fn is_for_poll_loop(self) -> bool {
+    pub(crate) const fn is_for_poll_loop(self) -> bool {
         matches!(self, Self::CommitInJavaLoop | Self::CommitInLoopBesideListeners | Self::CommitInOtherLoop)
     }
 

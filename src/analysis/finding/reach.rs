@@ -1,17 +1,17 @@
 //! The profiles and clients that a finding applies to. A baselined finding counts as new if it spreads to
 //! others.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
-use super::{
-    client_names::{NamesInUse, creating_function, name_in_settings},
-    keys::short_digest,
-};
 use crate::{
     base::stage::Stage,
-    input::{client::DeclaredInstance, document::Document},
+    input::{
+        client::DeclaredInstance,
+        document::{Document, Host},
+    },
     kafka::is_public_setting,
 };
 
@@ -45,7 +45,7 @@ pub(crate) struct AffectedClients {
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     rendered_values: BTreeSet<String>,
     #[serde(flatten)]
-    causes: Causes,
+    pub(crate) causes: Causes,
 }
 
 /// The causes of a finding that its keys and values do not show. A finding is new if it gains one.
@@ -131,27 +131,22 @@ impl AffectedClients {
         self
     }
 
-    pub(super) fn count(&self) -> usize {
+    /// Returns the number of clients. The environments of one client do not count.
+    pub(crate) fn count(&self) -> usize {
         let declared: BTreeSet<_> = self.declared.iter().map(DeclaredInstance::client).collect();
         declared.len().max(self.functions.len()).max(self.clients.len()).max(1)
     }
 
-    pub(super) fn environments(&self) -> Vec<String> {
-        self.environments.iter().cloned().collect()
-    }
-
-    /// Limits the scope to these causes, if there are any.
-    pub(crate) fn with_causes(self, causes: Causes) -> Self {
-        Self { causes, ..self }
-    }
-
     /// Returns the declared clients that the scope is limited to.
-    pub(super) const fn declared(&self) -> &BTreeSet<DeclaredInstance> {
+    pub(crate) const fn declared(&self) -> &BTreeSet<DeclaredInstance> {
         &self.declared
     }
 
     /// Returns the scope with only some of its declared clients, unless none remains.
-    pub(super) fn limited_to(&self, is_kept: impl Fn(&DeclaredInstance) -> bool) -> Option<Self> {
+    pub(in crate::analysis) fn limited_to(
+        &self,
+        is_kept: impl Fn(&DeclaredInstance) -> bool,
+    ) -> Option<Self> {
         let mut part = self.clone();
         for removed in self.declared.iter().filter(|client| !is_kept(client)) {
             part.declared.remove(removed);
@@ -161,12 +156,12 @@ impl AffectedClients {
     }
 
     /// Whether the scope has only clients in some of `profiles`.
-    pub(super) fn is_limited_to(&self, profiles: &[String]) -> bool {
+    pub(in crate::analysis) fn is_limited_to(&self, profiles: &[String]) -> bool {
         !self.profiles.is_empty() && self.profiles.iter().all(|name| profiles.contains(name))
     }
 
     /// Whether this scope may be that of some of the declared clients or profiles of `whole`.
-    pub(super) fn may_be_part_of(&self, whole: &Self) -> bool {
+    pub(in crate::analysis) fn may_be_part_of(&self, whole: &Self) -> bool {
         if !whole.declared.is_empty() {
             return !self.declared.is_disjoint(&whole.declared);
         }
@@ -176,7 +171,7 @@ impl AffectedClients {
     }
 
     /// Adds the declared clients and the profiles of another scope.
-    pub(super) fn joined(mut self, other: Self) -> Self {
+    pub(in crate::analysis) fn joined(mut self, other: Self) -> Self {
         self.clients.extend(other.clients);
         self.declared.extend(other.declared);
         self.declared_everywhere.extend(other.declared_everywhere);
@@ -193,19 +188,19 @@ impl AffectedClients {
     }
 
     /// Returns the profiles that the scope is limited to.
-    pub(super) fn profiles(&self) -> impl Iterator<Item = &str> {
+    pub(in crate::analysis) fn profiles(&self) -> impl Iterator<Item = &str> {
         self.profiles.iter().map(String::as_str)
     }
 
     /// Returns the scope without its limit to certain profiles.
-    pub(super) fn in_any_profile(&self) -> Self {
+    pub(in crate::analysis) fn in_any_profile(&self) -> Self {
         Self { profiles: BTreeSet::new(), ..self.clone() }
     }
 
     /// Whether an earlier finding with this scope covers a finding with the scope `current`.
     ///
     /// A finding that moved to a client with another function or name is covered only if the old one is not `in_use`.
-    pub(super) fn covers(&self, current: &Self, in_use: NamesInUse<'_>) -> bool {
+    pub(in crate::analysis) fn covers(&self, current: &Self, in_use: NamesInUse<'_>) -> bool {
         let covers_profiles = match (self.profiles.is_empty(), current.profiles.is_empty()) {
             (true, true) => self.except_profiles.is_subset(&current.except_profiles),
             (true, false) => self.except_profiles.is_disjoint(&current.profiles),
@@ -232,4 +227,40 @@ impl AffectedClients {
             && covers_functions
             && covers_clients
     }
+}
+
+/// The names that still stand for a client, as seen from one file.
+#[derive(Clone, Copy)]
+pub(in crate::analysis) struct NamesInUse<'a> {
+    pub(in crate::analysis) functions: &'a HashSet<&'a str>,
+    pub(in crate::analysis) clients: Option<&'a HashSet<&'a str>>,
+}
+
+impl NamesInUse<'_> {
+    fn has_function(self, name: &str) -> bool {
+        self.functions.contains(name)
+    }
+
+    fn has_client(self, name: &str) -> bool {
+        self.clients.is_some_and(|names| names.contains(name))
+    }
+}
+
+/// Returns the name of the function that creates a client, if the client is defined in source code.
+pub(in crate::analysis) fn creating_function(part: &Document) -> Option<&str> {
+    let client = part.client()?;
+    if Host::of(part) == Some(Host::Code) { client.name.as_deref() } else { None }
+}
+
+/// Returns the name that settings give a client. It is the same in every container that runs the client.
+pub(in crate::analysis) fn name_in_settings(part: &Document) -> Option<&str> {
+    let client = part.client()?;
+    if Host::of(part) == Some(Host::Code) { None } else { client.name_in_every_container() }
+}
+
+/// Returns two bytes of a setting's SHA-256 digest in hex: enough to detect most changes to a secret, but too
+/// few to recover it by brute force.
+pub(in crate::analysis) fn short_digest(key: &str, value: &str) -> String {
+    let digest = Sha256::new().chain_update(key).chain_update([0]).chain_update(value).finalize();
+    format!("{:02x}{:02x}", digest[0], digest[1])
 }

@@ -1,0 +1,65 @@
+//! Describes a finding by its mistake and its clients, which do not depend on a file's name or format.
+
+use std::sync::Arc;
+
+use super::reach::Causes;
+use crate::input::document::ClientIdentity;
+
+/// The mistake that a finding reports.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Mistake {
+    pub(crate) rule: &'static str,
+    /// The guarantee or setting that a requirement demands.
+    pub(crate) demand: Option<String>,
+    /// The keys as the client receives them, with their values.
+    pub(crate) settings: Vec<(String, MistakenValue)>,
+    pub(crate) causes: Causes,
+}
+
+/// The value of a key, as far as it is part of a mistake.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(crate) enum MistakenValue {
+    Unset,
+    /// An id, or the value of an ignored line. With another one, the mistake is the same.
+    Irrelevant,
+    /// A value such as `acks=all`, which gives a guarantee.
+    Strong,
+    Digest(u64),
+}
+
+impl Mistake {
+    pub(crate) fn is_about_requirement(&self) -> bool {
+        self.demand.is_some()
+    }
+
+    /// Whether `other` is about all of the values that this mistake is about.
+    pub(crate) fn has_only_values_of(&self, other: &Self) -> bool {
+        self.settings.iter().all(|setting| other.settings.contains(setting))
+    }
+
+    /// Whether this is the `old` mistake, and only some of the related settings now have a strong value.
+    pub(crate) fn only_adds_strong_values_to(&self, old: &Self) -> bool {
+        let (strong, others): (Vec<_>, Vec<_>) =
+            self.settings.iter().partition(|(_, value)| *value == MistakenValue::Strong);
+
+        // Without other settings, the strong line is itself the mistake, as a duplicate is.
+        if strong.is_empty() || others.is_empty() {
+            return false;
+        }
+        (self.rule, &self.causes) == (old.rule, &old.causes)
+            && others.into_iter().all(|setting| old.settings.contains(setting))
+    }
+
+    /// Whether the mistake is only about keys that are not set. Such a mistake cannot have been copied from
+    /// elsewhere.
+    pub(crate) fn is_omission(&self) -> bool {
+        !self.settings.is_empty() && self.settings.iter().all(|(_, value)| *value == MistakenValue::Unset)
+    }
+}
+
+/// The mistake that a finding reports, and the clients that have it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Subject {
+    pub(crate) mistake: Mistake,
+    pub(crate) clients: Vec<Arc<ClientIdentity>>,
+}
