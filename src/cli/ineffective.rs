@@ -71,7 +71,8 @@ fn describe_unread(name: &str) -> String {
 
 /// Returns a warning for each reported rule that its file tries to suppress with another linter's comment.
 pub(super) fn in_comments(report: &Report) -> Vec<String> {
-    let reported = sorted_unique(report.findings.iter().map(|finding| (finding.file, finding.rule)));
+    let mut reported = sorted_unique(report.findings.iter().map(|finding| (finding.file, finding.rule)));
+    reported.sort_by_key(|(file, _)| report.files.position(*file));
     let warnings = reported.into_iter().filter_map(|(file, id)| {
         let source = report.file(file).source();
         // In source code, a bare noqa belongs to another linter.

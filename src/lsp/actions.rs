@@ -17,7 +17,6 @@ use crate::{
     analysis::fix,
     analysis::report::{MAX_FINDINGS, Report},
     analysis::suppress,
-    base::sort::group_by_key,
     base::source::{Encoding, Source, Span},
     base::vfs::FileSystem,
     engine::lint::{NoNotices, SingleFile, new_errors},
@@ -122,7 +121,7 @@ impl ActionBuilder<'_> {
     /// Converts edits to a workspace edit. Returns `None` if they change nothing in the editor, change an
     /// unrelated setting, or cause an error.
     fn workspace_edit(&self, edits: &[Edit], fixed: &[&Finding]) -> Option<WorkspaceEdit> {
-        let by_file = group_by_key(edits.iter().map(|edit| (edit.file, edit.clone())));
+        let by_file = self.report.group_by_file(edits.iter().map(|edit| (edit.file, edit.clone())));
         let files = by_file.iter().map(|(file, edits)| {
             let key = self.document.document_key(self.report.file(*file).source().name());
             Some((self.document.workspace.uri_and_version(&key), self.text_edits(*file, edits, fixed)?))

@@ -2,7 +2,7 @@
 
 use crate::{base::source::Span, kafka::Role};
 
-/// Identifies a file by its index in the run's list of files.
+/// Identifies a file by its index among those that the run loaded.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct FileId(pub usize);
 

@@ -2,6 +2,7 @@
 
 mod advice;
 mod clients;
+mod file_map;
 mod grade;
 mod message;
 mod reach;
@@ -23,6 +24,7 @@ pub(crate) use self::{
 };
 pub use self::{
     clients::FileId,
+    file_map::FileMap,
     grade::{Outcome, Severity},
     message::Message,
     types::{Edit, Finding, Fix, InnerClient, Related},

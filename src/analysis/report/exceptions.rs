@@ -18,7 +18,7 @@ impl Report {
     /// Reports the findings that comments suppress in files whose project forbids that. The report must be sorted afterwards.
     pub(crate) fn void_forbidden_comments(&mut self) {
         let is_void = |suppressed: &mut Suppressed| {
-            suppressed.by == SuppressedBy::Comment && !self.files[suppressed.finding.file.0].allows_comments
+            suppressed.by == SuppressedBy::Comment && !self.files[suppressed.finding.file].allows_comments
         };
         let findings = self.suppressed.extract_if(.., is_void).map(|suppressed| suppressed.finding).collect();
         self.reinstate(

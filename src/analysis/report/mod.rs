@@ -28,11 +28,12 @@ pub use secrets::{Secrets, SecretsCache};
 
 use crate::{
     analysis::{
-        finding::{FileId, Finding, Severity},
+        finding::{FileId, FileMap, Finding, Severity},
         suppress::Suppressed,
     },
     base::{
         rule_id,
+        sort::group_by_key,
         source::{Position, Source, Span},
         version::{Version, VersionSet},
     },
@@ -51,8 +52,8 @@ pub(crate) const MAX_FINDINGS: usize = 1000;
 #[derive(Clone, Default, Debug)]
 #[non_exhaustive]
 pub struct Report {
-    /// The checked files, indexed by [`FileId`].
-    pub files: Vec<ReportedFile>,
+    /// The checked files.
+    pub files: FileMap<ReportedFile>,
     /// The findings, sorted by path, line, column and rule.
     pub findings: Vec<Finding>,
     /// The findings that were suppressed, for example by a comment or a baseline.
@@ -180,14 +181,26 @@ impl Report {
 
     /// Returns the file with this id.
     pub fn file(&self, id: FileId) -> &ReportedFile {
-        &self.files[id.0]
+        &self.files[id]
     }
 
-    /// Groups the findings by file index, preserving their order.
+    /// Groups items by their file, in the order of `files`.
+    pub(crate) fn group_by_file<T>(
+        &self,
+        items: impl IntoIterator<Item = (FileId, T)>,
+    ) -> Vec<(FileId, Vec<T>)> {
+        let mut groups = group_by_key(items);
+        groups.sort_by_key(|(file, _)| self.files.position(*file));
+        groups
+    }
+
+    /// Returns the findings of each file, in the order of `files`.
     pub fn by_file(&self) -> Vec<Vec<&Finding>> {
         let mut by_file = vec![Vec::new(); self.files.len()];
         for finding in &self.findings {
-            by_file[finding.file.0].push(finding);
+            if let Some(position) = self.files.position(finding.file) {
+                by_file[position].push(finding);
+            }
         }
         by_file
     }

@@ -230,7 +230,7 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a RunDetails, report: &'a 
     // says that a client fails to start.
     let shows_all = args.show_info || args.verbose || args.statistics || !args.select.is_empty();
     let is_shown = |finding: &&Finding| {
-        let task = &run.tasks[finding.file.0];
+        let task = &run.tasks[finding.file];
         shows_all
             || finding.severity != Severity::Info
             || task.input.named

@@ -205,7 +205,7 @@ fn emit_release_notes(
     }
 
     let is_in_output = gate.names_assumed_release && clients.iter().any(|client| client.is_release_assumed);
-    let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
+    let files = owners.iter().map(|id| (&*run.tasks[*id].applied, &*run.report.file(*id).document));
     // The output gives no reason, so a note about an unclear build file is still needed.
     let files = files.filter(|(applied, document)| {
         !is_in_output || applied.releases_for(document).from != ReleaseOrigin::Nobody

@@ -270,7 +270,7 @@ impl Check {
 fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<ReleaseProblem>) {
     let mut files = owners
         .iter()
-        .map(|id| (&run.tasks[id.0].applied, run.report.file(*id)))
+        .map(|id| (&run.tasks[*id].applied, run.report.file(*id)))
         .filter(|(_, file)| file.roles != [Role::Broker]);
     let guessed = files.clone().filter_map(|(applied, file)| applied.guessed_releases(&file.document));
     let problem = files.find_map(|(applied, file)| applied.release_problem(&file.document));

@@ -290,7 +290,7 @@ impl Sides {
     /// Returns the message for two files that have no client in common.
     pub fn no_common_client_message(&self) -> String {
         let [left, right] = [0, 1].map(|side| {
-            let file = &self.report.files[side];
+            let file = &self.report.files[FileId(side)];
             format!("{} ({})", file.source().name(), file.role_because)
         });
         format!("{left} and {right} have no client type in common")

@@ -263,8 +263,11 @@ impl LoadedUpgrade {
     pub fn subjects(&self) -> Vec<UpgradeSubject<'_>> {
         let mut subjects = Vec::new();
         for (index, UpgradeFile { task, classification, to, .. }) in self.files.iter().enumerate() {
-            let configs =
-                ClientConfig::all(&self.report.files[index].document, classification, task.applied.complete);
+            let configs = ClientConfig::all(
+                &self.report.files[FileId(index)].document,
+                classification,
+                task.applied.complete,
+            );
             let in_family = configs.into_iter().filter(|subject| subject.document.family() == to.family());
             subjects.extend(in_family.map(|subject| UpgradeSubject { file: FileId(index), subject }));
         }
@@ -303,7 +306,7 @@ impl LoadedUpgrade {
     fn compare_file<'a>(&'a self, clients: &'a [UpgradeCandidate<'a>]) -> Vec<ClientUpgrade<'a>> {
         let Some(first) = clients.first() else { return Vec::new() };
         let UpgradeFile { task, classification, from, to } = &self.files[first.file.0];
-        let document = &self.report.files[first.file.0].document;
+        let document = &self.report.files[first.file].document;
         let file = File { id: first.file, part: 0, document, classification };
         let findings = self.context.findings_by_client(task, &file, [*from, *to].into_iter().collect());
         let subjects = self.peers.for_file(document);

@@ -26,7 +26,7 @@ impl<'a> GroupedInfos<'a> {
     pub(super) fn of(report: &'a Report, findings: &[&'a Finding]) -> Self {
         let mut infos: Vec<&Finding> =
             findings.iter().copied().filter(|finding| is_informational(finding)).collect();
-        infos.sort_by_key(|finding| (finding.rule, finding.file));
+        infos.sort_by_key(|finding| (finding.rule, report.files.position(finding.file)));
         infos.dedup_by_key(|finding| (finding.rule, finding.file));
         let mut by_rule = group_by_key(infos.into_iter().map(|finding| (finding.rule, finding)));
         by_rule.retain(|(_, files)| files.len() > 1);

@@ -48,9 +48,9 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
     write_table(["Where", "Notice", "Details"], notices.collect::<Vec<_>>().into_iter(), out)?;
 
     let (title, exceptions) = if review.lists_exceptions {
-        ("Exception", group_by_place(&review.exceptions))
+        ("Exception", group_by_place(&review.exceptions, report))
     } else {
-        ("New exception", group_by_place(&review.new_exceptions))
+        ("New exception", group_by_place(&review.new_exceptions, report))
     };
     write_table(["Where", title, "Reason"], exceptions.iter().map(|group| rows.exception(group)), out)?;
 
@@ -85,7 +85,7 @@ fn write_changes(rows: &[ChangeRow], out: &mut dyn Write) -> io::Result<()> {
 fn heading(report: &Report, review: &Review) -> String {
     let mut parts = vec![format_counts(report.findings.iter())];
     parts.extend(sorted_unique(review.shown_notices().map(GateNotice::title)));
-    let exceptions = group_by_place(&review.new_exceptions).len();
+    let exceptions = group_by_place(&review.new_exceptions, report).len();
     if exceptions > 0 {
         parts.push(pluralize(exceptions, "new exception"));
     }
@@ -104,14 +104,14 @@ fn heading(report: &Report, review: &Review) -> String {
 }
 
 /// Groups the findings that are accepted at one place for one reason. A lost guarantee comes first.
-fn group_by_place(exceptions: &[Suppressed]) -> Vec<Vec<&Suppressed>> {
+fn group_by_place<'a>(exceptions: &'a [Suppressed], report: &Report) -> Vec<Vec<&'a Suppressed>> {
     let mut sorted: Vec<&Suppressed> = exceptions.iter().collect();
     sorted.sort_by_key(|Suppressed { finding, .. }| {
         (finding.rule != rule_id::GUARANTEE_LOST, Reverse(finding.severity))
     });
     let keyed = sorted.into_iter().map(|exception| {
         let start = exception.finding.span.map(|span| span.start);
-        ((exception.finding.file, start, &exception.reason), exception)
+        ((report.files.position(exception.finding.file), start, &exception.reason), exception)
     });
     group_by_key(keyed).into_iter().map(|(_, group)| group).collect()
 }

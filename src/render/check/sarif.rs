@@ -18,7 +18,7 @@ use crate::{
     analysis::report::{NotChecked, Report, SecretsCache},
     analysis::rule,
     analysis::suppress::{Suppressed, SuppressedBy},
-    base::sort::{group_by_key, sorted_unique},
+    base::sort::sorted_unique,
     base::source::{Position, Span},
     base::text::to_sentence,
     render::{LazySequence, escaped, write_json},
@@ -175,7 +175,8 @@ fn fix_to_sarif(report: &Report, shown: &DisplayFix<'_>) -> Value {
         (edit.file, replacement)
     });
 
-    let changes: Vec<Value> = group_by_key(replacements)
+    let changes: Vec<Value> = report
+        .group_by_file(replacements)
         .into_iter()
         .map(|(file, replacements)| {
             let place = location(&source_path(report, report.file(file).source()), None);

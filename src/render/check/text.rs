@@ -341,7 +341,7 @@ mod tests {
             allows_comments: true,
             public_spans: Vec::new(),
         };
-        Report { files: vec![file], findings: vec![finding], ..Report::default() }
+        Report { files: [file].into_iter().collect(), findings: vec![finding], ..Report::default() }
     }
 
     fn render(report: &Report, style: TextStyle) -> String {

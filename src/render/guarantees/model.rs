@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
+        finding::Finding,
         report::{Report, SecretsCache},
         rows::{ListedClient, ListedGuarantee},
     },
@@ -383,10 +383,10 @@ pub(super) fn place_of(finding: &Finding, report: &Report) -> String {
 
 /// Hides the secrets of a file in the reasons that quote its values, and one that has slipped into a group.
 fn hide_secrets(clients: &mut [ListedClient], report: &Report, secrets: &mut SecretsCache<'_>) {
-    let ids: HashMap<_, _> = report.files.iter().map(|file| file.source().name()).zip(0..).collect();
+    let ids: HashMap<_, _> = report.files.with_ids().map(|(id, file)| (file.source().name(), id)).collect();
     let mut hide = |listed: &mut ListedGuarantee| {
         if let Some(id) = listed.location.as_ref().and_then(|(path, ..)| ids.get(path.as_str())) {
-            listed.answer.because = secrets.file(FileId(*id)).scrub(&listed.answer.because).into();
+            listed.answer.because = secrets.file(*id).scrub(&listed.answer.because).into();
         }
     };
 

@@ -45,7 +45,7 @@ pub(crate) fn report_with_line_offset(lines: usize) -> Report {
         report.files.push(made_up::file(source, releases!("3.0.0"..)));
     }
     let find = |report: &Report, file: usize, text: &str, nth: usize| {
-        let bytes = report.files[file].source().bytes();
+        let bytes = report.files[FileId(file)].source().bytes();
         let starts = (0..bytes.len()).filter(|&at| bytes[at..].starts_with(text.as_bytes()));
         let start = starts.collect::<Vec<_>>()[nth];
         Span::new(start, start + text.len())

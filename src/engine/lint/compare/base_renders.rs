@@ -1,15 +1,9 @@
 //! Finds the charts and overlays whose guarantees cannot be compared, because they do not render at the base revision.
 
-use std::{
-    collections::{BTreeMap, HashSet},
-    path::{Path, PathBuf},
-};
-
 use super::base_pass::{BasePass, History};
 use crate::{
-    analysis::finding::Finding,
     analysis::{
-        finding::FileId,
+        finding::Finding,
         report::NotChecked,
         rule::{
             definition::{Argument, FileRule},
@@ -19,22 +13,27 @@ use crate::{
         suppress,
     },
     base::source::{file_name, normalize_path},
-    engine::lint::pass::run::Run,
     engine::lint::{
         Notices,
-        pass::run::Pass,
+        pass::run::{Pass, Run},
         request::{
             file_request::FileRequest,
             rendering::{
                 built_dependencies::{is_built, is_lock},
                 renders::{Render, RenderedFile},
             },
+            task::Task,
         },
     },
     input::{
         document::Gap,
         overlays::{chart_copies, downloads_for},
     },
+};
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
 };
 
 /// The charts and overlays that do not render at the base revision.
@@ -105,11 +104,9 @@ impl UncomparedRenders {
     /// Reports each of these charts and overlays as a gap. A gap that hides an edit is also a finding.
     pub(crate) fn report(self, request: &FileRequest, pass: &mut Pass, notices: &mut dyn Notices) {
         for (manifest, Uncompared { reason, is_unlisted, hides_edit }) in self.manifests {
-            let mut tasks = pass.run.tasks.iter().chain(pass.unread.iter().map(|unread| &unread.task));
-            let Some(task) = tasks.find(|task| task.input.path(&request.lookup.here) == manifest).cloned()
-            else {
-                continue;
-            };
+            let unread = pass.unread.iter().map(|unread| &unread.task);
+            let is_manifest = |task: &&Arc<Task>| task.input.path(&request.lookup.here) == manifest;
+            let Some(task) = pass.run.tasks.iter().chain(unread).find(is_manifest).cloned() else { continue };
             let name = &task.input.shown;
             if is_unlisted {
                 let gap = Gap::new("render", "failed renders", reason.clone());
@@ -124,8 +121,10 @@ impl UncomparedRenders {
             }
 
             pass.list_unread_file(name);
-            let index = pass.run.tasks.iter().position(|other| other.input.shown == *name);
-            let Some(file) = index.map(FileId) else { continue };
+            let Some((file, _)) = pass.run.tasks.with_ids().find(|(_, other)| other.input.shown == *name)
+            else {
+                continue;
+            };
             if request.inputs.iter().any(|input| input.shown == *name) {
                 pass.requested.insert(file);
             }
@@ -170,7 +169,7 @@ fn deleted_inputs<'a>(base: &Render, now: &Render, old: &'a BasePass) -> impl It
 }
 
 fn add_finding(mut finding: Finding, run: &mut Run) {
-    let selection = &run.tasks[finding.file.0].applied.selection;
+    let selection = &run.tasks[finding.file].applied.selection;
     if !selection.is_selected(&finding) {
         return;
     }

@@ -9,14 +9,18 @@ use std::{
 };
 
 use crate::{
-    analysis::fix::{create_new, lock_directories, write_over},
-    analysis::report::{Baseline, BaselineRoot},
-    base::source::{Source, normalize_path, slash_path},
-    base::text::pluralize,
-    base::vfs::{FileSystem, read_unrestricted},
+    analysis::{
+        finding::FileMap,
+        fix::{create_new, lock_directories, write_over},
+        report::{Baseline, BaselineRoot},
+    },
+    base::{
+        source::{Source, normalize_path, slash_path},
+        text::pluralize,
+        vfs::{FileSystem, read_unrestricted},
+    },
     engine::lint::{Error, Lookup, Notices, Task},
-    workspace::build_files::is_build_file,
-    workspace::git::paths_not_checked_out,
+    workspace::{build_files::is_build_file, git::paths_not_checked_out},
 };
 
 /// The baseline files, by their paths relative to the working directory.
@@ -44,7 +48,7 @@ impl BaselineFiles<'_> {
         &self,
         path: &Path,
         baseline: &Baseline,
-        tasks: &[Arc<Task>],
+        tasks: &FileMap<Arc<Task>>,
     ) -> BaselineRoot {
         let root = self.baseline_root(path);
         let is_guessed = |task: &Arc<Task>| !task.applied.certainty.in_doubt.is_empty();

@@ -66,8 +66,13 @@ struct RuleFinding {
 
 impl<'a> LossReport<'a> {
     pub(super) fn new(pass: &'a mut Pass) -> Self {
-        let names = pass.run.report.files.iter().map(|file| file.source().name().to_owned());
-        let ids = names.zip((0..).map(FileId)).collect();
+        let ids = pass
+            .run
+            .report
+            .files
+            .with_ids()
+            .map(|(id, file)| (file.source().name().to_owned(), id))
+            .collect();
 
         let report = &pass.run.report;
         let mut by_client = HashMap::<_, Vec<_>>::new();
@@ -106,7 +111,7 @@ impl<'a> LossReport<'a> {
     /// Returns the settings and the text of a file, without adding it to the report.
     pub(super) fn peek(&self, name: &str) -> Option<(&Arc<Task>, &Source)> {
         let Pass { run, unread, .. } = &*self.pass;
-        let listed = self.ids.get(name).map(|id| (&run.tasks[id.0], run.report.file(*id).source()));
+        let listed = self.ids.get(name).map(|id| (&run.tasks[*id], run.report.file(*id).source()));
         listed.or_else(|| {
             unread
                 .iter()
@@ -124,7 +129,7 @@ impl<'a> LossReport<'a> {
     pub(super) fn is_failed_by_loss_in(&self, name: &str) -> bool {
         let Some(&file) = self.ids.get(name) else { return false };
         let mut loss = any_loss_in(file);
-        let settings = FindingSettings::of_file(&self.pass.run.tasks[file.0]);
+        let settings = FindingSettings::of_file(&self.pass.run.tasks[file]);
         settings.adjust(&mut loss);
         settings.is_selected(&loss) && settings.fails_on(&loss)
     }
@@ -144,7 +149,7 @@ impl<'a> LossReport<'a> {
 
     /// Returns the settings for a finding in `file` that is about `rows`, unless there are none.
     fn settings_of(&self, rows: &[&ListedClient], file: FileId) -> Option<FindingSettings> {
-        let task = &self.pass.run.tasks[file.0];
+        let task = &self.pass.run.tasks[file];
         let of_row = |row: &&ListedClient| {
             let listing = self.peek(&row.path).map_or(task, |(listing, _)| listing);
             FindingSettings::of_client(row.declared.as_deref(), listing, task)
@@ -298,8 +303,7 @@ impl<'a> LossReport<'a> {
             group_by_key(self.findings.into_iter().map(|loss| (loss.0.file, loss))).into_iter().collect();
         let removed = old.removed_from(&run.report);
 
-        for (index, task) in run.tasks.iter().enumerate() {
-            let id = FileId(index);
+        for (id, task) in run.tasks.with_ids() {
             let of_file = FindingSettings::of_file(task);
             let document = Arc::clone(&run.report.file(id).document);
             let mut losses = by_file.remove(&id).unwrap_or_default();

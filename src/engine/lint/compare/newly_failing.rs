@@ -92,7 +92,7 @@ pub(super) fn reopen(
 /// Returns how a baseline accepts the findings that block a change, if no comment can or needs to.
 pub(crate) fn baseline_step(baselines: &Baselines, lookup: &Lookup, run: &Run) -> Option<BaselineStep> {
     let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
-    let project_of = |finding: &Finding| &run.tasks[finding.file.0].applied.project;
+    let project_of = |finding: &Finding| &run.tasks[finding.file].applied.project;
     let shown = |path: &Path| PathBuf::from(display_path_in(&*lookup.file_system, path, &lookup.here));
 
     let paths = baselines.paths_to_read(lookup, run);

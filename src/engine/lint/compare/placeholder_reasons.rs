@@ -1,12 +1,9 @@
 //! A comment whose reason is the pasted word `REASON` is void in the change that adds it. A stored one keeps working.
 
 use super::{loss_comments::expired_comments, old_files::OldFiles};
-use crate::{
-    analysis::{
-        report::Report,
-        suppress::{self, REASON_PLACEHOLDER, Suppressed, SuppressedBy},
-    },
-    base::sort::group_by_key,
+use crate::analysis::{
+    report::Report,
+    suppress::{self, REASON_PLACEHOLDER, Suppressed, SuppressedBy},
 };
 
 /// Reports the findings that only such a new comment suppresses. `bases` has the files of each base revision.
@@ -15,7 +12,8 @@ pub(super) fn void_new_placeholders(report: &mut Report, bases: &[OldFiles<'_>])
         suppressed.by == SuppressedBy::Comment && suppressed.reason.as_deref() == Some(REASON_PLACEHOLDER)
     };
     let findings = report.suppressed.extract_if(.., has_placeholder).map(|suppressed| suppressed.finding);
-    let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
+    let findings: Vec<_> = findings.collect();
+    let by_file = report.group_by_file(findings.into_iter().map(|finding| (finding.file, finding)));
     if by_file.is_empty() {
         return;
     }

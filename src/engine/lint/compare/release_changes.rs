@@ -4,12 +4,7 @@ use std::collections::HashMap;
 
 use super::changed_lines::ChangedLines;
 use crate::{
-    analysis::{
-        finding::{FileId, Finding},
-        report::Report,
-        rows::ListedClient,
-        rule::File,
-    },
+    analysis::{finding::Finding, report::Report, rows::ListedClient, rule::File},
     base::version::VersionSet,
     engine::lint::{
         pass::run::{Pass, Run},
@@ -80,11 +75,9 @@ impl<'a> ReleaseTrials<'a> {
     fn reports(&mut self, finding: &Finding, client: &'a ListedClient, releases: VersionSet) -> bool {
         let Self { run, context, results } = self;
         let findings = results.entry((&client.path, releases)).or_insert_with(|| {
-            let index = run.tasks.iter().position(|task| task.input.shown == client.path)?;
-            let task = &run.tasks[index];
-            let document = &run.report.files[index].document;
-            let file =
-                File { id: FileId(index), part: 0, document, classification: &task.classify(document) };
+            let (id, task) = run.tasks.with_ids().find(|(_, task)| task.input.shown == client.path)?;
+            let document = &run.report.files[id].document;
+            let file = File { id, part: 0, document, classification: &task.classify(document) };
             Some(context.findings_by_client(task, &file, releases))
         });
         findings.as_ref().is_some_and(|findings| findings.has_rule(client.part, finding.rule))

@@ -170,7 +170,7 @@ impl Splits {
             }
             let subject = finding.subject.as_deref();
             let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
-            if !is_required && self.may_be_weaker(report.files[finding.file.0].source().name()) {
+            if !is_required && self.may_be_weaker(report.files[finding.file].source().name()) {
                 finding.severity = Severity::Info;
                 report.findings[index]
                     .add_note("this is only an info because the copy is for a stage before production");

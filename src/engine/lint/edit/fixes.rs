@@ -83,8 +83,8 @@ pub(crate) fn apply(
             .iter()
             .filter_map(|finding| finding.fix.as_ref())
             .filter(|fix| level.includes(fix));
-        let edited = sorted_unique(wanted.flat_map(|fix| &fix.edits).map(|edit| edit.file));
-        for file in edited.into_iter().filter(|file| !first.requested.contains(file)) {
+        let edited = report.group_by_file(wanted.flat_map(|fix| &fix.edits).map(|edit| (edit.file, edit)));
+        for (file, _) in edited.into_iter().filter(|(file, _)| !first.requested.contains(file)) {
             let name = report.file(file).source().name();
             notices.note(&format!("a fix would edit {name}; name that file to apply it"));
         }
@@ -121,13 +121,13 @@ fn apply_until_stable(
         let lookup = request.lookup.with_overlay(changes.values().map(|change| change.file.after.source()));
         let inputs = applied.keys().map(|name| changes[name].input.clone()).collect();
         let mut pass = Pass::new(&FileRequest::for_inputs(lookup, inputs), context, &mut NoNotices)?;
-        for (index, file) in pass.run.report.files.iter().enumerate() {
+        for (id, file) in pass.run.report.files.with_ids() {
             let name = file.source().name();
             if let Some(FileChange { file: fixed, .. }) = changes.get_mut(name) {
                 fixed.after = Arc::clone(&file.document);
             }
             if request.inputs.binary_search_by(|input| input.shown.as_str().cmp(name)).is_ok() {
-                pass.requested.insert(FileId(index));
+                pass.requested.insert(id);
             }
         }
 
@@ -209,7 +209,7 @@ fn apply_round(
             let name = before.source().name().to_owned();
             let after = Arc::new(reader::read(Source::new(&name, bytes)));
             let change = changes.entry(name.clone()).or_insert_with(|| FileChange {
-                input: pass.run.tasks[file.0].input.clone(),
+                input: pass.run.tasks[file].input.clone(),
                 file: FixedFile {
                     before: Arc::clone(&before),
                     after: Arc::clone(&before),

@@ -36,9 +36,8 @@ impl<'a> Loaders<'a> {
     fn of(report: &'a Report) -> Self {
         let parts = report
             .files
-            .iter()
-            .enumerate()
-            .flat_map(|(id, file)| file.document.parts().iter().map(move |part| (FileId(id), part)));
+            .with_ids()
+            .flat_map(|(id, file)| file.document.parts().iter().map(move |part| (id, part)));
         let clients = parts.filter_map(|(id, part)| Some((id, part, part.declared()?)));
         let loaded =
             clients.flat_map(|loader @ (.., client)| client.sources().map(move |file| (file.name(), loader)));
@@ -131,6 +130,8 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
     }
 
     let mut changed = Vec::new();
+    let mut copies = Vec::from_iter(copies);
+    copies.sort_by_key(|(file, _)| report.files.position(*file));
     for (file, lines) in copies {
         let source = report.file(file).source();
         let append = |text: Source, line: &Entry<'_>| {
@@ -142,7 +143,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
         };
         let Some(after) = lines.values().try_fold(source.clone(), append) else { continue };
 
-        write(&pass.run.tasks[file.0].input, source, &after)?;
+        write(&pass.run.tasks[file].input, source, &after)?;
         for line in lines.values() {
             notices.note(&format!(
                 "{}: copied {}={} from {}, so that its comment covers no other client",

@@ -7,7 +7,6 @@ use crate::{
     analysis::finding::{Edit, FileId, Finding},
     analysis::fix::{apply_edits, encode_edit_text, verify_comments},
     analysis::report::Report,
-    base::sort::group_by_key,
     base::source::Source,
     base::text::pluralize,
     engine::lint::{
@@ -57,7 +56,7 @@ pub(crate) fn add_suppressions(
     // Plan the comments of each file.
     let findings =
         findings_to_comment(&run.report).into_iter().filter(|finding| requested.contains(&finding.file));
-    let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
+    let by_file = run.report.group_by_file(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
         let document = &run.report.file(id).document;
         let comments = run.report.suppression_edits(id, &findings, reason);
@@ -116,7 +115,7 @@ pub(crate) fn add_suppressions(
                 verify_comments(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
                     .map_err(side_effect)?;
             }
-            write(&run.tasks[plan.id.0].input, source, &after)?;
+            write(&run.tasks[plan.id].input, source, &after)?;
             changed.push(after);
         }
     }
@@ -127,7 +126,7 @@ pub(crate) fn add_suppressions(
 /// Fails if the project of the working directory or of a finding forbids comments.
 pub(crate) fn reject_if_forbidden(run: &Run, request: &FileRequest) -> Result<(), Error> {
     let own_project = request.lookup.project(&request.lookup.here)?;
-    let of_findings = run.report.findings.iter().map(|finding| &run.tasks[finding.file.0].applied.project);
+    let of_findings = run.report.findings.iter().map(|finding| &run.tasks[finding.file].applied.project);
     let Some(project) = of_findings.chain([&own_project]).find_map(|project| project.forbidding_comments())
     else {
         return Ok(());

@@ -13,7 +13,7 @@ pub(crate) fn mention_other_builds(run: &mut Run, lookup: &Lookup) {
     let mut by_root = HashMap::new();
     for index in 0..run.report.findings.len() {
         let finding: &Finding = &run.report.findings[index];
-        let applied = &run.tasks[finding.file.0].applied;
+        let applied = &run.tasks[finding.file].applied;
         if !PolicyFlag::AsksForRelease.applies_to(finding) || applied.client_from != ReleaseOrigin::Nobody {
             continue;
         }

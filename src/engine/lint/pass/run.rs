@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        finding::{FileId, Finding, Threshold},
+        finding::{FileId, FileMap, Finding, Threshold},
         report::{NotChecked, Report, ReportedFile},
         rows::{ListedClient, RowDetail},
         rule::Evaluation,
@@ -59,14 +59,13 @@ use crate::{
 
 /// The result of a check: the report, and the settings and fixes of its files.
 ///
-/// `tasks` is parallel to `report.files`, so a finding's `FileId` indexes both. A run without findings may
-/// still be `incomplete`.
+/// A run without findings may still be `incomplete`.
 #[non_exhaustive]
 pub struct Run {
     /// The findings, and the files that they are in.
     pub report: Report,
     /// The files of the report, with the settings that apply to each.
-    pub tasks: Vec<Arc<Task>>,
+    pub tasks: FileMap<Arc<Task>>,
     /// The files changed by fixes, with their old and new contents.
     pub mended: Vec<FixedFile>,
     /// The fixed contents of standard input, if fixes were applied.
@@ -86,7 +85,7 @@ impl Run {
 
     pub(crate) fn is_failed_by(&self, finding: &Finding) -> bool {
         let threshold = match finding.threshold {
-            Threshold::OfFile => FindingSettings::of_file(&self.tasks[finding.file.0]).threshold(finding),
+            Threshold::OfFile => FindingSettings::of_file(&self.tasks[finding.file]).threshold(finding),
             Threshold::OfClients(threshold) => threshold,
         };
         threshold.is_some_and(|threshold| finding.severity >= threshold)
@@ -131,6 +130,7 @@ pub(crate) struct Pass {
 
 /// A file that the report does not list yet.
 pub(crate) struct UnreadFile {
+    id: FileId,
     pub(crate) task: Arc<Task>,
     pub(crate) file: ReportedFile,
     is_requested: bool,
@@ -158,11 +158,12 @@ impl Pass {
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
         let run = Run {
             report: Report {
+                files: FileMap::reserving(inventory.files.len()),
                 here: path_from_root(lookup),
                 partly_checked: find_partly_checked(&inventory.files, lookup.profiles.as_deref()),
                 ..Report::default()
             },
-            tasks: Vec::new(),
+            tasks: FileMap::reserving(inventory.files.len()),
             mended: Vec::new(),
             piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
             differences: patch_differences(&inventory, context),
@@ -205,10 +206,9 @@ impl Pass {
         };
         pass.keep_window_results(windows, &inventory);
 
-        // The report omits some of the loaded files, so the findings need the ids that the others get in it.
-        let ids = pass.list_files(&inventory, &findings);
-        pass.keep_files_with_weak_values(&inventory, &ids);
-        pass.add_findings(findings, &ids);
+        pass.list_files(&inventory, &findings);
+        pass.keep_files_with_weak_values(&inventory);
+        pass.add_findings(findings);
         pass.skipped.not_checked.extend(stopped_search::report(&inventory, lookup)?);
 
         let Run { report, tasks, .. } = &mut pass.run;
@@ -222,11 +222,10 @@ impl Pass {
     #[cfg(feature = "system")]
     pub(crate) fn list_unread_file(&mut self, name: &str) -> Option<FileId> {
         let index = self.unread.iter().position(|unread| unread.file.source().name() == name)?;
-        let UnreadFile { task, file, is_requested } = self.unread.swap_remove(index);
+        let UnreadFile { id, task, file, is_requested } = self.unread.swap_remove(index);
 
-        let id = FileId(self.run.tasks.len());
-        self.run.tasks.push(task);
-        self.run.report.files.push(file);
+        self.run.tasks.insert(id, task);
+        self.run.report.files.insert(id, file);
         if is_requested {
             self.requested.insert(id);
         }
@@ -275,9 +274,8 @@ impl Pass {
         }
     }
 
-    /// Adds files to the report, sorted by name. Returns each loaded file's id in the report, or `None` if it
-    /// was omitted.
-    fn list_files(&mut self, inventory: &Inventory, findings: &[FileFindings]) -> Vec<Option<FileId>> {
+    /// Adds files to the report, sorted by name.
+    fn list_files(&mut self, inventory: &Inventory, findings: &[FileFindings]) {
         let files = &inventory.files;
         let dependents = inventory.dependents();
         let mentioned = mentioned_files(findings);
@@ -285,7 +283,6 @@ impl Pass {
         order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
         order.sort_by_key(|index| files[*index].name());
 
-        let mut ids = vec![None; files.len()];
         for index in order {
             let file = &files[index];
             let readers = dependents.get(&index).into_iter().flatten().map(|index| &files[*index]);
@@ -294,7 +291,7 @@ impl Pass {
 
             let has_affected_client = owner.is_some() && file.affected.contains(&true);
             if mentioned[index] || has_affected_client {
-                ids[index] = Some(self.add_to_report(file, owner.unwrap_or(file)));
+                self.add_to_report(FileId(index), file, owner.unwrap_or(file));
                 // A file that is only listed for a finding may have been skipped as a whole.
                 if owner.is_none() && file.document.gaps().is_empty() {
                     let path = file.name();
@@ -303,18 +300,17 @@ impl Pass {
                         .extend(file_gaps(file).into_iter().map(|gap| NotChecked::new(path, gap)));
                 }
             } else if file.interest == Interest::Requested {
-                self.record_skipped(file);
+                self.record_skipped(FileId(index), file);
             }
         }
 
         if inventory.renders.is_enabled {
-            self.account_for_rendered_files(inventory, &ids);
+            self.account_for_rendered_files(inventory);
         }
-        ids
     }
 
     /// Attributes the clients and gaps of rendered files, which the report omits, to their charts and overlays.
-    fn account_for_rendered_files(&mut self, inventory: &Inventory, ids: &[Option<FileId>]) {
+    fn account_for_rendered_files(&mut self, inventory: &Inventory) {
         let renders = &inventory.renders;
         for gap in &mut self.skipped.not_checked {
             if let Some(file) = inventory.named(&gap.path) {
@@ -322,7 +318,7 @@ impl Pass {
             }
         }
         self.skipped.not_checked.extend(locations::gaps(inventory));
-        for file in &mut self.run.report.files {
+        for file in self.run.report.files.iter_mut() {
             file.role_because = renders.reword(&file.role_because, &file.document);
             file.client_because = renders.reword(&file.client_because, &file.document).into();
         }
@@ -332,19 +328,19 @@ impl Pass {
             let Some(&index) = inventory.render_inputs.get(rendered.manifest()) else { continue };
             let manifest = &inventory.files[index];
             let release = file.task.applied.releases_for(&file.document);
-            if let Some(id) = ids[index] {
+            let id = FileId(index);
+            if self.run.tasks.contains(id) {
                 if file.has_clients() && release.from != ReleaseOrigin::File && !self.owners.contains(&id) {
                     self.owners.push(id);
                 }
             } else if !self.unread.iter().any(|unread| Arc::ptr_eq(&unread.task, &manifest.task)) {
-                self.keep_unread(manifest);
+                self.keep_unread(id, manifest);
             }
         }
     }
 
     /// Adds a file to the report with the role and release of `owner`, whose clients read it.
-    fn add_to_report(&mut self, file: &LoadedFile, owner: &LoadedFile) -> FileId {
-        let id = FileId(self.run.tasks.len());
+    fn add_to_report(&mut self, id: FileId, file: &LoadedFile, owner: &LoadedFile) {
         let is_owner = std::ptr::eq(file, owner);
         let release = owner.task.applied.releases_for(&owner.document);
         // A file that only contributes settings takes its owner's kind of source, such as `compose`.
@@ -356,21 +352,24 @@ impl Pass {
             _ => Arc::clone(&file.document),
         };
 
-        self.run.report.files.push(ReportedFile {
-            document,
-            role: owner.classification.kind.name(),
-            roles: owner.classification.roles(),
-            role_because: if is_owner {
-                file.classification.because.clone()
-            } else {
-                format!("a client in {} reads it", owner.name())
+        self.run.report.files.insert(
+            id,
+            ReportedFile {
+                document,
+                role: owner.classification.kind.name(),
+                roles: owner.classification.roles(),
+                role_because: if is_owner {
+                    file.classification.because.clone()
+                } else {
+                    format!("a client in {} reads it", owner.name())
+                },
+                clients: release.clients,
+                client_because: release.because,
+                allows_comments: file.task.applied.project.allows_comments(),
+                public_spans: Vec::new(),
             },
-            clients: release.clients,
-            client_because: release.because,
-            allows_comments: file.task.applied.project.allows_comments(),
-            public_spans: Vec::new(),
-        });
-        self.run.tasks.push(Arc::clone(&file.task));
+        );
+        self.run.tasks.insert(id, Arc::clone(&file.task));
 
         if is_owner && file.has_clients() {
             self.owners.push(id);
@@ -384,11 +383,10 @@ impl Pass {
         if file.interest == Interest::Requested {
             self.requested.insert(id);
         }
-        id
     }
 
     /// Adds the files with a weak value to `unread`, unless they are in the report.
-    fn keep_files_with_weak_values(&mut self, inventory: &Inventory, ids: &[Option<FileId>]) {
+    fn keep_files_with_weak_values(&mut self, inventory: &Inventory) {
         let mut names: HashSet<_> = self.weak_values.iter().map(|value| value.file.clone()).collect();
         let lines = self.clients.iter().flat_map(|row| &row.lines.weak);
         names.extend(lines.map(|line| line.at.source.name().to_owned()));
@@ -396,14 +394,14 @@ impl Pass {
             names.remove(&task.input.shown);
         }
 
-        for (file, _) in inventory.files.iter().zip(ids).filter(|(_, id)| id.is_none()) {
-            if names.remove(file.name()) {
-                self.keep_unread(file);
+        for (file, id) in inventory.files.iter().zip((0..).map(FileId)) {
+            if !self.run.tasks.contains(id) && names.remove(file.name()) {
+                self.keep_unread(id, file);
             }
         }
     }
 
-    fn keep_unread(&mut self, file: &LoadedFile) {
+    fn keep_unread(&mut self, id: FileId, file: &LoadedFile) {
         let listed = ReportedFile {
             document: Arc::clone(&file.document),
             role: file.classification.kind.name(),
@@ -415,13 +413,13 @@ impl Pass {
             public_spans: Vec::new(),
         };
         let is_requested = file.interest == Interest::Requested;
-        self.unread.push(UnreadFile { task: Arc::clone(&file.task), file: listed, is_requested });
+        self.unread.push(UnreadFile { id, task: Arc::clone(&file.task), file: listed, is_requested });
     }
 
     /// Records why a requested file is not in the report.
-    fn record_skipped(&mut self, file: &LoadedFile) {
+    fn record_skipped(&mut self, id: FileId, file: &LoadedFile) {
         if !self.clients.is_empty() && !file_gaps(file).is_empty() {
-            self.keep_unread(file);
+            self.keep_unread(id, file);
         }
 
         let gaps = not_checked_entries(&file.document, VersionSet::ALL);
@@ -439,25 +437,18 @@ impl Pass {
         }
     }
 
-    /// Moves the findings into the report, and replaces their indices of loaded files with the `ids` in the report.
-    fn add_findings(&mut self, findings: Vec<FileFindings>, ids: &[Option<FileId>]) {
+    /// Moves the findings into the report.
+    fn add_findings(&mut self, findings: Vec<FileFindings>) {
         let report = &mut self.run.report;
-        for (mut in_file, id) in findings.into_iter().zip(ids) {
-            let Some(file) = *id else { continue };
-            report.files[file.0].public_spans = in_file.public_spans;
+        for (mut in_file, file) in findings.into_iter().zip((0..).map(FileId)) {
+            if !report.files.contains(file) {
+                continue;
+            }
+            report.files[file].public_spans = in_file.public_spans;
             report.findings.append(&mut in_file.reported);
             report.suppressed.append(&mut in_file.suppressed);
-            let detached = |finding| Finding { file, related: Vec::new(), fix: None, ..finding };
+            let detached = |finding| Finding { related: Vec::new(), fix: None, ..finding };
             self.unaffected.extend(in_file.unaffected.into_iter().map(detached));
-        }
-
-        let suppressed = report.suppressed.iter_mut().map(|suppressed| &mut suppressed.finding);
-        for finding in report.findings.iter_mut().chain(suppressed) {
-            let related = finding.related.iter_mut().map(|related| &mut related.file);
-            let edits = finding.fix.iter_mut().flat_map(|fix| &mut fix.edits).map(|edit| &mut edit.file);
-            for file in related.chain(edits).chain([&mut finding.file]) {
-                *file = ids[file.0].unwrap_or(*file);
-            }
         }
     }
 }

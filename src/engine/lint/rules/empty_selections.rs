@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
+        finding::{FileMap, Finding},
         report::{Report, ReportedFile},
         rule::{
             definition::{Argument, FileRule, Variant},
@@ -21,8 +21,10 @@ use crate::{
         },
         suppress::silence,
     },
-    base::source::{normalize_path, slash_path},
-    base::stage::is_production,
+    base::{
+        source::{normalize_path, slash_path},
+        stage::is_production,
+    },
     engine::lint::{
         Error, NoNotices,
         load::{
@@ -51,7 +53,7 @@ pub(crate) fn report(
     request: &FileRequest,
     context: &Context,
     report: &mut Report,
-    tasks: &mut Vec<Arc<Task>>,
+    tasks: &mut FileMap<Arc<Task>>,
 ) -> Result<Vec<String>, Error> {
     let lookup = &request.lookup;
     let (projects, candidates, profiles) = survey(inventory, request, context);
@@ -181,12 +183,13 @@ fn add_finding(
     layer: &Layer,
     lookup: &Lookup,
     report: &mut Report,
-    tasks: &mut Vec<Arc<Task>>,
+    tasks: &mut FileMap<Arc<Task>>,
 ) -> Result<(), Error> {
     let source = layer.contents();
     let input = named_input(Path::new(source.name()), &lookup.here);
     let applied = lookup.settings_for(&input, &mut NoNotices)?;
-    let id = FileId(tasks.iter().rposition(|task| task.input.shown == input.shown).unwrap_or(tasks.len()));
+    let listed = tasks.with_ids().rfind(|(_, task)| task.input.shown == input.shown);
+    let id = listed.map_or(tasks.next_id(), |(id, _)| id);
 
     let details =
         Details { variant: Some(Variant::Selection), ..Details::new([(Argument::Fault, unmatched.message)]) };
@@ -208,18 +211,21 @@ fn add_finding(
     report.findings.extend(reported);
     report.suppressed.extend(suppressed);
 
-    if id.0 == tasks.len() {
-        report.files.push(ReportedFile {
-            document: Arc::new(document),
-            role: Kind::NotKafka.name(),
-            roles: Vec::new(),
-            role_because: "it declares requirements".into(),
-            clients: applied.clients,
-            client_because: Arc::clone(&applied.client_because),
-            allows_comments: applied.project.allows_comments(),
-            public_spans: layer.selector_spans(),
-        });
-        tasks.push(Arc::new(Task { input, applied }));
+    if !tasks.contains(id) {
+        report.files.insert(
+            id,
+            ReportedFile {
+                document: Arc::new(document),
+                role: Kind::NotKafka.name(),
+                roles: Vec::new(),
+                role_because: "it declares requirements".into(),
+                clients: applied.clients,
+                client_because: Arc::clone(&applied.client_because),
+                allows_comments: applied.project.allows_comments(),
+                public_spans: layer.selector_spans(),
+            },
+        );
+        tasks.insert(id, Arc::new(Task { input, applied }));
     }
     Ok(())
 }
