@@ -16,7 +16,7 @@ use crate::{
         text::pluralize,
     },
     engine::{
-        lint::{Audit, GateOptions, Notices, Purpose, Scope},
+        lint::{Audit, Notices, Purpose, RunOptions, Scope},
         window::command::client_windows,
     },
     input::client::EvidenceLevel,
@@ -84,18 +84,18 @@ pub(super) fn run(args: &GuaranteesArgs, terminal: &mut Terminal) -> Result<Stat
     }
 
     let is_page = matches!(args.format, FormatName::Markdown | FormatName::Html);
-    let gate = GateOptions {
+    let options = RunOptions {
         renderer: args.render.then(|| Renderer::with_progress(render_progress(false)).into()),
         finds_deciding_lines: args.verbose || !matches!(args.format, FormatName::Text),
         finds_lines_of_yes: is_page,
         required: Requirement::of_flag(&args.require, &args.reading.profile, args.as_written),
         // The page lists the exceptions of all rules.
         purpose: if is_page { Purpose::Both } else { Purpose::Standings },
-        ..GateOptions::default()
+        ..RunOptions::default()
     };
 
     let scope = build_scope(&args.reading, (&args.reading).into())?;
-    let mut audit = Audit::run(&scope, gate, terminal)?;
+    let mut audit = Audit::run(&scope, options, terminal)?;
     audit.declarations.extend(declared_by_flags(&args.reading));
 
     if args.failing && !audit.has_policy() {

@@ -13,7 +13,7 @@ use clap::{
 use super::CliError;
 use crate::{
     base::source::Source,
-    engine::lint::{self, Overrides, Scope, files::MAX_INPUT_SIZE, logs::read_stream},
+    engine::lint::{self, Overrides, Scope, chosen_profiles, files::MAX_INPUT_SIZE, logs::read_stream},
     input::reader,
     kafka::Role,
     workspace::project::spelling::spell_as_on_disk,
@@ -95,14 +95,10 @@ pub(super) fn build_scope(args: &ReadingArgs, overrides: Overrides) -> Result<Sc
     }
     let given =
         if reads_stdin { vec![self::read_stdin(args.stdin_filename.as_deref())?] } else { Vec::new() };
-    let overrides = overrides.with_profiles(&args.profile);
     let ProjectArgs { config, isolated } = args.project.clone();
-    let mut scope = Scope { here: current_dir(), paths, given, config, isolated, overrides };
-    for pattern in &args.exclude {
-        // In a pattern, the separator of Windows would be an escape.
-        scope.exclude(&pattern.replace(MAIN_SEPARATOR, "/"));
-    }
-    Ok(scope)
+    // In a pattern, the separator of Windows would be an escape.
+    let exclude = args.exclude.iter().map(|pattern| pattern.replace(MAIN_SEPARATOR, "/")).collect();
+    Ok(Scope { here: current_dir(), paths, exclude, given, config, isolated, overrides })
 }
 
 impl From<&ReadingArgs> for Overrides {
@@ -111,6 +107,7 @@ impl From<&ReadingArgs> for Overrides {
             client: args.release.client.clone(),
             role: args.role.0,
             complete: args.complete,
+            profiles: chosen_profiles(&args.profile),
             ..Self::default()
         }
     }

@@ -23,7 +23,7 @@ pub use keys::Values;
 pub(crate) use redaction::{Redaction, Redactions};
 pub(crate) use regressions::match_in_place;
 pub use regressions::retain_regressions;
-pub(crate) use review::{GateNotice, Review};
+pub(crate) use review::{BaselineStep, GateNotice, Review};
 pub use secrets::{Secrets, SecretsCache};
 
 use crate::{

@@ -1,9 +1,8 @@
 //! The results of a run that a reviewer needs besides its findings. None of them fails the run.
 
-use std::collections::HashMap;
-
 use super::client_change::ClientChange;
 use crate::analysis::suppress::Suppressed;
+use std::{collections::HashMap, path::PathBuf};
 
 /// The exceptions of a run, and the effects of a change that are not findings.
 #[derive(Default)]
@@ -50,4 +49,14 @@ impl GateNotice {
     pub(crate) fn title(&self) -> String {
         self.kind.replace('-', " ")
     }
+}
+
+/// The baseline that accepts the findings which block a change.
+pub(crate) enum BaselineStep {
+    /// It covered all of them before the change.
+    Renew(PathBuf),
+    /// It exists, and the project forbids comments.
+    Extend(PathBuf),
+    /// The project forbids comments, and its `ackward.toml` has to name a new baseline.
+    Create { path: PathBuf, policy: String },
 }

@@ -6,7 +6,7 @@ use super::args::CheckArgs;
 use crate::{
     analysis::{
         finding::{Finding, Outcome},
-        report::DEFAULT_FILE,
+        report::{BaselineStep, DEFAULT_FILE},
         suppress::REASON_PLACEHOLDER,
     },
     base::{
@@ -15,7 +15,7 @@ use crate::{
         text::{join_and, shell_word},
     },
     cli::Terminal,
-    engine::lint::{BaselineStep, Error, Run},
+    engine::lint::{Error, Run},
     workspace::git::unstaged_files,
 };
 

@@ -29,7 +29,7 @@ use crate::{
     analysis::report::{MAX_FINDINGS, Report},
     analysis::rows::Requirement,
     base::text::pluralize,
-    engine::lint::{Check, Detail, GateOptions, Notices, Overrides, Purpose, Run},
+    engine::lint::{Check, Detail, Notices, Overrides, Purpose, Run, RunOptions},
     input::document::Host,
     render::check::Format,
     workspace::git::Git,
@@ -58,7 +58,7 @@ pub(super) fn run(args: &mut CheckArgs, terminal: &mut Terminal) -> Result<Statu
     let check = build_check(args, &files, overrides)?;
     verify_pushed_commit(&check, terminal)?;
 
-    let (mut run, mut result) = check.run_with_options(gate_options(args, &targets), terminal)?;
+    let mut run = check.run_with_options(run_options(args, &targets), terminal)?;
 
     withhold_piped_log(&mut run, terminal);
     // Report the fixes before the cap, so that their counts include every finding. Statistics need them all too.
@@ -69,11 +69,11 @@ pub(super) fn run(args: &mut CheckArgs, terminal: &mut Terminal) -> Result<Statu
     warn_of_ineffective_input(&run.report, &files, terminal);
 
     run.report.links = terminal.links.then(|| check.scope.here.clone());
-    result.review.lists_exceptions = args.show_suppressed;
-    for notice in &mut result.review.notices {
+    run.details.review.lists_exceptions = args.show_suppressed;
+    for notice in &mut run.details.review.notices {
         notice.is_hidden &= !args.verbose;
     }
-    output::write(args, &targets, &mut run, &result, terminal)?;
+    output::write(args, &targets, &mut run, terminal)?;
     if args.comparison.staged {
         acceptance::note_unstaged_changes(&run, &check.scope.here, terminal)?;
     }
@@ -128,7 +128,7 @@ fn verify_pushed_commit(check: &Check, terminal: &mut Terminal) -> Result<(), Cl
     Err(CliError::Unread("the pre-push stage supports only the commit that is checked out; check out the pushed branch, with no staged changes".into()))
 }
 
-fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
+fn run_options(args: &CheckArgs, targets: &[FormatSpec]) -> RunOptions {
     // Several named files may hold a writer and a reader that nothing compares.
     let may_note_unpaired_files = args.reading.paths.len() > 1 && !args.quiet;
     let output_needs_clients = targets
@@ -141,7 +141,7 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         _ => output::prints_summary(args, target),
     };
 
-    GateOptions {
+    RunOptions {
         lists_changes: args.comparison.diff_base.is_some() && targets.iter().any(shows_changes),
         required: Requirement::of_flag(&args.require, &args.reading.profile, args.as_written),
         purpose: Purpose::Findings,
@@ -154,18 +154,18 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         lists_clients: may_note_unpaired_files || output_needs_clients,
         names_assumed_release: !args.verbose && output::shows_summary(args, targets),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
-        ..GateOptions::default()
+        ..RunOptions::default()
     }
 }
 
 fn overrides(args: &CheckArgs) -> Overrides {
-    let overrides = Overrides {
+    Overrides {
+        preview: args.preview,
         select: args.select.clone(),
         ignore: args.ignore.clone(),
         fail_on: args.fail_on,
         ..Overrides::from(&args.reading)
-    };
-    if args.preview { overrides.with_preview() } else { overrides }
+    }
 }
 
 /// Keeps `--fix` from printing a log that it read from standard input.

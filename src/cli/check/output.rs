@@ -17,7 +17,7 @@ use crate::{
     base::version::VersionSet,
     cli::{CliError, Terminal, terminal::write_to_file},
     engine::lint::files::InputSource,
-    engine::lint::{Notices, Run, RunDetails},
+    engine::lint::{Notices, Run},
     input::client::EvidenceLevel,
     render::check::write_changes,
     render::{
@@ -40,13 +40,12 @@ pub(super) fn write(
     args: &CheckArgs,
     targets: &[FormatSpec],
     run: &mut Run,
-    result: &RunDetails,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
     if let Some(piped) = &run.piped {
         terminal.verbatim_out().write_all(piped.source().bytes())?;
     }
-    for notice in result.review.shown_notices() {
+    for notice in run.details.review.shown_notices() {
         terminal.notice(&format!("{}: {}: {}", notice.path, notice.title(), notice.message));
     }
 
@@ -55,14 +54,14 @@ pub(super) fn write(
     let noted_gaps = if args.comparison.diff_base.is_none() || args.verbose || run.incomplete {
         &all_gaps
     } else {
-        &result.new_gaps
+        &run.details.new_gaps
     };
     run.report.not_checked.clone_from(noted_gaps);
-    emit_summary_notes(args, targets, run, result, terminal);
+    emit_summary_notes(args, targets, run, terminal);
 
     for target in targets {
         run.report.not_checked.clone_from(if target.format.is_for_people() { noted_gaps } else { &all_gaps });
-        let omitted = write_target(args, target, run, result, terminal)?;
+        let omitted = write_target(args, target, run, terminal)?;
         if omitted > 0 {
             terminal.warning(&format!(
                 "SARIF omits {} over the limit of code scanning",
@@ -75,9 +74,9 @@ pub(super) fn write(
     let is_text = |target: &FormatSpec| target.file.is_none() && target.format == Format::Text;
     if targets.iter().any(is_text) && !args.fixes.diff && run.piped.is_none() {
         if args.quiet && args.comparison.diff_base.is_some() {
-            write_assumption(args, run, result, terminal)?;
+            write_assumption(args, run, terminal)?;
         }
-        for line in how_to_accept(args, &terminal.arguments, run, result.baseline_step.as_ref()) {
+        for line in how_to_accept(args, &terminal.arguments, run, run.details.baseline_step.as_ref()) {
             writeln!(terminal.out(), "{}", escaped(&line))?;
         }
     }
@@ -85,14 +84,8 @@ pub(super) fn write(
 }
 
 /// Prints the notes that stand in for a summary. If the terminal gets a summary, drops the notes that it would repeat.
-fn emit_summary_notes(
-    args: &CheckArgs,
-    targets: &[FormatSpec],
-    run: &Run,
-    result: &RunDetails,
-    terminal: &mut Terminal,
-) {
-    let verdict = verdict(args, run, result, &run.report);
+fn emit_summary_notes(args: &CheckArgs, targets: &[FormatSpec], run: &Run, terminal: &mut Terminal) {
+    let verdict = verdict(args, run, &run.report);
     if !shows_summary(args, targets) || run.report.files.is_empty() {
         for note in verdict.summarize(None).notes {
             terminal.note(&note);
@@ -109,13 +102,12 @@ fn write_target(
     args: &CheckArgs,
     target: &FormatSpec,
     run: &Run,
-    result: &RunDetails,
     terminal: &mut Terminal,
 ) -> Result<usize, CliError> {
     let style = terminal.style;
     let plain = TextStyle { color: false, ..style };
     if let Some(path) = &target.file {
-        return write_to_file(path, true, |out| write_format(args, target, run, result, plain, out));
+        return write_to_file(path, true, |out| write_format(args, target, run, plain, out));
     }
     // Standard output has the patches.
     if args.fixes.diff {
@@ -128,18 +120,13 @@ fn write_target(
         (false, Format::Github) => (style, terminal.verbatim_out()),
         (false, _) => (style, terminal.out()),
     };
-    Ok(write_format(args, target, run, result, style, out)?)
+    Ok(write_format(args, target, run, style, out)?)
 }
 
 /// Says if a change is blocked on an assumed release. The summary would, but the hook hides it.
-fn write_assumption(
-    args: &CheckArgs,
-    run: &Run,
-    result: &RunDetails,
-    terminal: &mut Terminal,
-) -> io::Result<()> {
+fn write_assumption(args: &CheckArgs, run: &Run, terminal: &mut Terminal) -> io::Result<()> {
     let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
-    let Some(line) = verdict(args, run, result, &run.report).assumption_behind(&blocking) else {
+    let Some(line) = verdict(args, run, &run.report).assumption_behind(&blocking) else {
         return Ok(());
     };
 
@@ -163,7 +150,6 @@ fn write_format(
     args: &CheckArgs,
     target: &FormatSpec,
     run: &Run,
-    result: &RunDetails,
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<usize> {
@@ -172,29 +158,29 @@ fn write_format(
     let shows_statistics = args.statistics && !format.is_machine_readable();
     let closes_missing_alerts = format == Format::Gitlab || (format == Format::Sarif && args.code_scanning);
     let adapted = if closes_missing_alerts && args.comparison.diff_base.is_some() {
-        Some(with_old_findings(&run.report, &result.review.exceptions))
+        Some(with_old_findings(&run.report, &run.details.review.exceptions))
     } else if shows_statistics {
         None
     } else {
         format.merged(&run.report)
     };
     let report = adapted.as_ref().unwrap_or(&run.report);
-    let verdict = verdict(args, run, result, report);
+    let verdict = verdict(args, run, report);
 
     match format {
         Format::Text | Format::Concise if args.statistics => write_statistics(args, report, style, out)?,
         Format::Text => write_findings(report, &verdict.displayed, style, out)?,
         Format::Sarif if args.code_scanning => return write_for_code_scanning(report, out),
-        _ => format.write_with_review(report, &result.review, style, out)?,
+        _ => format.write_with_review(report, &run.details.review, style, out)?,
     }
 
     if args.show_suppressed && matches!(format, Format::Text | Format::Concise) {
-        for line in describe_exceptions(report, &result.review.exceptions) {
+        for line in describe_exceptions(report, &run.details.review.exceptions) {
             writeln!(out, "{line}")?;
         }
     }
     if prints_summary(args, target) {
-        write_changes(result.review.changes.as_deref().unwrap_or_default(), args.verbose, out)?;
+        write_changes(run.details.review.changes.as_deref().unwrap_or_default(), args.verbose, out)?;
         for line in verdict.summarize(Some(style)).lines {
             writeln!(out, "{line}")?;
         }
@@ -218,8 +204,8 @@ fn failing_releases_by_file(clients: &[ListedClient]) -> HashMap<&str, VersionSe
 }
 
 /// Collects what the summary depends on. `report` is that of `run`, possibly with merged findings.
-fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a RunDetails, report: &'a Report) -> RunVerdict<'a> {
-    let failing = failing_releases_by_file(&result.clients);
+fn verdict<'a>(args: &CheckArgs, run: &'a Run, report: &'a Report) -> RunVerdict<'a> {
+    let failing = failing_releases_by_file(&run.details.clients);
     let stops_client = |finding: &Finding| {
         let releases = failing.get(report.file(finding.file).source().name());
         finding.outcome == Outcome::RefusesToStart
@@ -244,13 +230,13 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a RunDetails, report: &'a 
 
     RunVerdict {
         report,
-        clients: &result.clients,
+        clients: &run.details.clients,
         displayed: report.findings.iter().filter(is_shown).collect(),
-        met_as_written: result.met_as_written,
-        unapplied: &result.unapplied,
-        readers_at_risk: if args.quiet { None } else { result.readers_at_risk.as_ref() },
-        assumed: result.assumed,
-        release_problem: result.release_problem.as_ref(),
+        met_as_written: run.details.met_as_written,
+        unapplied: &run.details.unapplied,
+        readers_at_risk: if args.quiet { None } else { run.details.readers_at_risk.as_ref() },
+        assumed: run.details.assumed,
+        release_problem: run.details.release_problem.as_ref(),
         is_incomplete: run.incomplete,
         is_verbose: args.verbose,
         steps: AllowedSteps {

@@ -10,7 +10,7 @@ use crate::{
     },
     base::rule_id,
     cli::{CliError, Status, Terminal, reading::build_scope},
-    engine::lint::{Check, GateOptions, Notices, Overrides, inspect_clients},
+    engine::lint::{Check, Notices, Overrides, RunOptions, inspect_clients},
     kafka::KeyId,
     render::{
         check::Format,
@@ -70,8 +70,8 @@ impl Inquiry<'_> {
 
         let check = self.build_check(args, terminal)?;
         let names_assumed_release = !self.subjects.is_empty();
-        let gate = GateOptions { lists_clients: true, names_assumed_release, ..GateOptions::default() };
-        let (mut run, _) = check.run_with_options(gate, terminal)?;
+        let options = RunOptions { lists_clients: true, names_assumed_release, ..RunOptions::default() };
+        let mut run = check.run_with_options(options, terminal)?;
 
         let report = &mut run.report;
         let mut findings = std::mem::take(&mut report.findings);

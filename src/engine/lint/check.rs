@@ -15,17 +15,17 @@ use super::{
     request::{
         brokers::Brokers,
         file_request::FileRequest,
-        lookup::GateOptions,
         scope::{Overrides, Scope},
     },
     rules::context::Context,
 };
 use crate::{
     analysis::report::Report,
-    analysis::rows::ListedClient,
-    base::source::Source,
-    base::vfs::{Disk, FileSystem, Memory},
-    engine::lint::request::applied::ReleaseOrigin,
+    base::{
+        source::Source,
+        vfs::{Disk, FileSystem, Memory},
+    },
+    engine::lint::request::{applied::ReleaseOrigin, options::RunOptions},
 };
 
 /// Checks one configuration in memory. `name` is its display path. `settings` is either a release in the
@@ -95,8 +95,19 @@ impl Check {
     ///
     /// Fixes and baselines are written only if the file system is on the disk. `diff_base` runs git on the disk.
     pub fn run_in(&self, file_system: Arc<dyn FileSystem>, notices: &mut dyn Notices) -> Result<Run, Error> {
-        let request = FileRequest::new(file_system, &self.scope, notices)?;
+        let mut request = FileRequest::new(file_system, &self.scope, notices)?;
+        request.lookup = request.lookup.with_options(self.complete_options(RunOptions::default()));
         self.run_request(request, notices)
+    }
+
+    /// Returns `options` with those that follow from the check's own.
+    pub(super) fn complete_options(&self, options: RunOptions) -> RunOptions {
+        // A comparison pairs the clients of two revisions, so the pass must list them.
+        #[cfg(feature = "system")]
+        let has_base = self.diff_base.is_some();
+        #[cfg(not(feature = "system"))]
+        let has_base = false;
+        RunOptions { has_base, lists_clients: options.lists_clients || has_base, ..options }
     }
 
     #[cfg(not(feature = "system"))]
@@ -108,8 +119,7 @@ impl Check {
         let (pass, context) = self.first_pass(&request, notices)?;
         let mut pass = self.fix(pass, &mut request, &context, notices)?;
         pass.emit_final_notices(&request, notices);
-        let (run, _) = self.finish(pass, &request, notices);
-        Ok(run)
+        Ok(self.finish(pass, &request, notices))
     }
 
     /// Checks the files as they are, before any fix.
@@ -124,22 +134,18 @@ impl Check {
         Ok((pass, context))
     }
 
-    /// Emits the notes about releases, and returns the result and the clients of the last pass.
-    pub(super) fn finish(
-        &self,
-        pass: Pass,
-        request: &FileRequest,
-        notices: &mut dyn Notices,
-    ) -> (Run, Vec<ListedClient>) {
+    /// Emits the notes about releases, and returns the result of the last pass.
+    pub(super) fn finish(&self, pass: Pass, request: &FileRequest, notices: &mut dyn Notices) -> Run {
         pass.run.differences.emit_notes(notices);
-        emit_release_notes(&pass, &request.lookup.gate, notices);
+        emit_release_notes(&pass, request.lookup.options(), notices);
 
         let Pass { mut run, clients, .. } = pass;
         super::pass::other_builds::mention_other_builds(&mut run, &request.lookup);
         if !self.mending.writes() {
             run.piped = None;
         }
-        (run, clients)
+        run.details.clients = clients;
+        run
     }
 
     /// Applies fixes. If they are written, the result describes the fixed files.
@@ -196,21 +202,22 @@ impl Check {
 /// Emits the notes about the releases of the checked files, except what the output itself says.
 fn emit_release_notes(
     Pass { run, owners, clients, .. }: &Pass,
-    gate: &GateOptions,
+    options: &RunOptions,
     notices: &mut dyn Notices,
 ) {
     // The output names the assumed release, and a brief run leaves the reason for it to `-v`.
-    if gate.names_assumed_release && gate.detail == Detail::Brief {
+    if options.names_assumed_release && options.detail == Detail::Brief {
         return;
     }
 
-    let is_in_output = gate.names_assumed_release && clients.iter().any(|client| client.is_release_assumed);
+    let is_in_output =
+        options.names_assumed_release && clients.iter().any(|client| client.is_release_assumed);
     let files = owners.iter().map(|id| (&*run.tasks[*id].applied, &*run.report.file(*id).document));
     // The output gives no reason, so a note about an unclear build file is still needed.
     let files = files.filter(|(applied, document)| {
         !is_in_output || applied.releases_for(document).from != ReleaseOrigin::Nobody
     });
-    report_releases(files, gate.detail, notices);
+    report_releases(files, options.detail, notices);
 }
 
 /// Checks a scope, with `sources` overlaid on the files on disk.

@@ -1,91 +1,65 @@
 //! Drives a run of `check`: runs the rules, edits the files, drops the existing findings and builds the result.
 //!
-//! The command line, the language server and the library all reach `Check::run_all_steps`. A build without the `system`
+//! The command line, the language server and the library all reach `Check::run_request`. A build without the `system`
 //! feature has no git and writes no files, so it uses the shorter `run_request` in `check.rs`.
 
 use std::{collections::HashSet, sync::Arc};
 
 use super::{
     Error, NoNotices, Notices,
-    boundary::ReadersAtRisk,
     check::Check,
     compare::{
         baseline::Coverage,
         diff_base,
-        newly_failing::{BaselineStep, baseline_step},
+        newly_failing::baseline_step,
         review::{Comparison, review},
     },
     edit::suppressions,
-    pass::run::{Pass, Run},
+    pass::{
+        details::RunDetails,
+        run::{Pass, Run},
+    },
     request::{
         applied::ReleaseProblem,
         file_request::FileRequest,
-        lookup::GateOptions,
         rendering::built_dependencies::reveal_downloads,
         work_tree::{WorkTreeOptions, reject_unadded_policy},
     },
     rules::context::Context,
 };
 use crate::{
-    analysis::report::{NotChecked, Review},
-    analysis::rows::ListedClient,
-    analysis::rule::{Evaluation, Proof},
+    analysis::{
+        rows::ListedClient,
+        rule::{Evaluation, Proof},
+    },
     base::{
         sort::sorted_unique,
         text::pluralize,
         version::VersionSet,
         vfs::{Disk, FileSystem},
     },
+    engine::lint::request::options::RunOptions,
     kafka::Role,
     workspace::git::WorkTree,
 };
 
-/// The clients found in a run, and what a reviewer needs to know about it.
-pub(crate) struct RunDetails {
-    /// The clients with their guarantees. Empty unless the options or `diff_base` require them.
-    pub(crate) clients: Vec<ListedClient>,
-    /// The number of those clients that meet a requirement only as written.
-    pub(crate) met_as_written: usize,
-    /// The origin of each requirement that applied to no client of a role for which it names a guarantee.
-    pub(crate) unapplied: Vec<(String, Role)>,
-    pub(crate) readers_at_risk: Option<ReadersAtRisk>,
-    /// The releases that were assumed for any checked file.
-    pub(crate) assumed: VersionSet,
-    /// A file with the reason why its release was assumed, if users need that reason.
-    pub(crate) release_problem: Option<ReleaseProblem>,
-    pub(crate) review: Review,
-    /// The gaps that the base revision does not have.
-    pub(crate) new_gaps: Vec<NotChecked>,
-    /// How a baseline accepts the findings that block a change, if that is their way out.
-    pub(crate) baseline_step: Option<BaselineStep>,
-}
-
 impl Check {
-    /// Checks files on disk, with additional options that cannot be added to `Check` without a breaking
-    /// change.
+    /// Checks files on disk, with the options that only the commands have.
     pub(crate) fn run_with_options(
         &self,
-        gate: GateOptions,
+        options: RunOptions,
         notices: &mut dyn Notices,
-    ) -> Result<(Run, RunDetails), Error> {
-        let request = self.find_files(gate, notices)?;
-        self.run_all_steps(request, notices)
-    }
-
-    pub(super) fn run_request(&self, request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
-        self.run_all_steps(request, notices).map(|(run, _)| run)
+    ) -> Result<Run, Error> {
+        let request = self.find_files(options, notices)?;
+        self.run_request(request, notices)
     }
 
     /// Turns the requested files into the result of the run.
-    fn run_all_steps(
+    pub(super) fn run_request(
         &self,
         mut request: FileRequest,
         notices: &mut dyn Notices,
-    ) -> Result<(Run, RunDetails), Error> {
-        // A comparison pairs the clients of two revisions, so the pass must list them.
-        request.lookup.gate.has_base = self.diff_base.is_some();
-        request.lookup.gate.lists_clients |= self.diff_base.is_some();
-
+    ) -> Result<Run, Error> {
         // Load the files and run the rules.
         let (mut pass, context) = self.first_pass(&request, notices)?;
 
@@ -107,16 +81,16 @@ impl Check {
     }
 
     /// Finds the files to check, on the disk or among those that git tracks.
-    fn find_files(&self, gate: GateOptions, notices: &mut dyn Notices) -> Result<FileRequest, Error> {
-        let options = WorkTreeOptions {
+    fn find_files(&self, options: RunOptions, notices: &mut dyn Notices) -> Result<FileRequest, Error> {
+        let in_work_tree = WorkTreeOptions {
             here: &self.scope.here,
-            reads_index: gate.reads_index,
+            reads_index: options.reads_index,
             config: self.scope.config.as_deref(),
             baseline: self.baselines.known.as_deref(),
         };
-        let work_tree = if gate.tracked_only { Some(Arc::new(options.open()?)) } else { None };
+        let work_tree = if options.tracked_only { Some(Arc::new(in_work_tree.open()?)) } else { None };
         let file_system: Arc<dyn FileSystem> = match &work_tree {
-            Some(work_tree) => self.tracked_files(work_tree, &gate)?,
+            Some(work_tree) => self.tracked_files(work_tree, &options)?,
             None => Arc::new(Disk),
         };
 
@@ -124,21 +98,25 @@ impl Check {
         let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
         let mut request = find(file_system, &self.scope, notices)?;
         request.work_tree = work_tree;
-        request.lookup.gate = gate;
+        request.lookup = request.lookup.with_options(self.complete_options(options));
 
         request.reject_empty_input()?;
         Ok(request)
     }
 
     /// Returns the files that git tracks, and the untracked ones that the user named or a render needs.
-    fn tracked_files(&self, work_tree: &WorkTree, gate: &GateOptions) -> Result<Arc<dyn FileSystem>, Error> {
-        let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
-        let named = self.scope.paths.iter().chain(options.into_iter().flatten());
+    fn tracked_files(
+        &self,
+        work_tree: &WorkTree,
+        options: &RunOptions,
+    ) -> Result<Arc<dyn FileSystem>, Error> {
+        let of_flags = [&self.scope.config, &self.brokers.file, &self.baselines.known];
+        let named = self.scope.paths.iter().chain(of_flags.into_iter().flatten());
         let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
-        if gate.reads_index && self.scope.config.is_none() && !self.scope.isolated {
+        if options.reads_index && self.scope.config.is_none() && !self.scope.isolated {
             reject_unadded_policy(work_tree, &tracked, &self.scope.here)?;
         }
-        if gate.renderer.is_some() {
+        if options.renderer.is_some() {
             reveal_downloads(work_tree, &mut tracked);
         }
         Ok(Arc::new(tracked))
@@ -240,7 +218,7 @@ impl Check {
         comparison: Comparison,
         request: &FileRequest,
         notices: &mut dyn Notices,
-    ) -> (Run, RunDetails) {
+    ) -> Run {
         let baseline_step = baseline_step(&self.baselines, &request.lookup, &pass.run);
         let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
 
@@ -249,9 +227,8 @@ impl Check {
         let (assumed, release_problem) = assumed_releases(&pass);
         let readers_at_risk = pass.readers_at_risk.take();
 
-        let (run, clients) = self.finish(pass, request, notices);
-        let result = RunDetails {
-            clients,
+        let mut run = self.finish(pass, request, notices);
+        run.details = RunDetails {
             met_as_written,
             unapplied,
             readers_at_risk,
@@ -260,8 +237,9 @@ impl Check {
             review,
             new_gaps,
             baseline_step,
+            ..run.details
         };
-        (run, result)
+        run
     }
 }
 
@@ -279,7 +257,7 @@ fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<Rele
 
 /// Returns the origin and the role of each required guarantee that applied to no client.
 fn unapplied_requirements(pass: &Pass, request: &FileRequest) -> Vec<(String, Role)> {
-    let of_flag = request.lookup.gate.required.clone();
+    let of_flag = request.lookup.options().required.clone();
     let of_files =
         pass.run.tasks.iter().flat_map(|task| task.applied.project.requirements(task.input.shown.as_ref()));
     let mut seen = HashSet::new();

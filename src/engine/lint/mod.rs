@@ -58,6 +58,7 @@ pub(crate) use request::logs;
 pub use request::lookup::Lookup;
 pub use request::patches::{Differences, PatchDifference, Patches};
 pub use request::release_spec::ReleaseSpec;
+pub(crate) use request::scope::chosen_profiles;
 pub use request::scope::{Overrides, Scope};
 pub use request::task::Task;
 #[cfg(feature = "system")]
@@ -71,10 +72,7 @@ pub(crate) use {
     edit::new_errors::{new_errors, new_findings},
     queries::compliance::{PolicyStatus, Standing},
     queries::inspection::inspect_clients,
-    request::lookup::{GateOptions, Purpose},
+    request::options::{Purpose, RunOptions},
 };
 #[cfg(feature = "system")]
-pub(crate) use {
-    compare::newly_failing::BaselineStep, driver::RunDetails, queries::audit::Audit,
-    request::applied::ReleaseProblem,
-};
+pub(crate) use {queries::audit::Audit, request::applied::ReleaseProblem};

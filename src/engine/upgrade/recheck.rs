@@ -15,7 +15,7 @@ impl Upgrade {
         &self,
         sources: impl Iterator<Item = &'a Source> + Clone,
     ) -> Result<Report, Error> {
-        let Scope { here: working_dir, paths, config, isolated, overrides, .. } = &self.scope;
+        let Scope { here: working_dir, paths, exclude, config, isolated, overrides, .. } = &self.scope;
         let names: Vec<_> = sources.clone().map(|source| source.name().into()).collect();
         if names.is_empty() {
             return Ok(Report::default());
@@ -24,6 +24,7 @@ impl Upgrade {
         let scope = Scope {
             here: working_dir.clone(),
             paths: [paths.clone(), names].concat(),
+            exclude: exclude.clone(),
             given: Vec::new(),
             config: config.clone(),
             isolated: *isolated,

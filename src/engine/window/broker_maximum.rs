@@ -76,7 +76,7 @@ pub(super) fn check(
 
 /// Returns the absolute paths of the files that set a timeout, and whose project may have a broker that limits it.
 fn paths_to_check(inventory: &Inventory, sizer: &Sizer<'_>) -> HashSet<PathBuf> {
-    let reads_all_files = !inventory.renders.is_enabled && !sizer.lookup.gate.tracked_only;
+    let reads_all_files = !inventory.renders.is_enabled && !sizer.lookup.options().tracked_only;
     let is_project_loaded = |file: &LoadedFile| {
         let project = &file.task.applied.project;
         let has_no_root = project.top.parent().is_none() && project.layers.is_empty();

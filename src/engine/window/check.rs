@@ -34,7 +34,7 @@ use crate::{
         request::{
             file_request::FileRequest,
             files::{Input, named_input},
-            lookup::Purpose,
+            options::Purpose,
         },
         rules::deployed::{DeployedClient, DeployedClients},
     },
@@ -67,7 +67,7 @@ pub(crate) struct WindowResults {
 impl SavedWindows {
     /// Returns the saved windows that a check reports.
     pub(in crate::engine) fn to_check(request: &FileRequest) -> Self {
-        if request.lookup.gate.purpose == Purpose::Standings {
+        if request.lookup.options().purpose == Purpose::Standings {
             return Self::default();
         }
 
@@ -90,8 +90,8 @@ impl SavedWindows {
         context: &Context,
     ) -> WindowResults {
         let no_flags = Pipeline::default();
-        let mut sizer =
-            Sizer::new(request.lookup.without_gate(), &no_flags, None).with_brokers(context.facts.as_ref());
+        let mut sizer = Sizer::new(request.lookup.without_options(), &no_flags, None)
+            .with_brokers(context.facts.as_ref());
         let mut results = self.check_saved(&mut sizer, inventory, request, context);
 
         // This comes second, because it skips the clients whose saved window has a maximum.

@@ -136,7 +136,7 @@ fn has_requested_file(located: &LocatedPipeline, request: &FileRequest) -> bool 
     // After a rename, a hook names only the new path.
     let missing = MissingFile::all(pipeline, &located.directory, lookup).into_iter();
     let moved =
-        missing.filter(|file| file.are_similar || lookup.gate.has_base).flat_map(|file| file.candidates);
+        missing.filter(|file| file.are_similar || lookup.options().has_base).flat_map(|file| file.candidates);
 
     let mut paths = files.map(|path| located.absolute(path)).chain(located.config_file()).chain(moved);
     paths.any(|path| request.covers(&path))

@@ -1,6 +1,6 @@
 //! Determines the enabled rules and their severities from a file's settings.
 
-use std::{collections::HashSet, path::PathBuf};
+use std::collections::HashSet;
 
 use super::{
     config::{Config, Spanned},
@@ -32,26 +32,6 @@ pub struct Selection {
     /// findings of the rules that replaced it.
     by_former_id: Vec<(&'static FormerId, bool)>,
     former_severities: Vec<(&'static FormerId, Severity)>,
-    /// These are here because the public `FileSettings` cannot get a private field.
-    pub(crate) build: BuildFacts,
-}
-
-/// The facts from a file's build that change how the rules treat the file.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
-pub(crate) struct BuildFacts {
-    /// Whether the build or the settings name a newer release of kafka-clients than the rules know.
-    pub(crate) is_release_newer: bool,
-    /// Whether the release is assumed because a build file cannot be parsed.
-    pub(crate) is_invalid: bool,
-    /// Whether a Gradle `Test` task runs the file's source set.
-    pub(crate) is_run_by_test_task: bool,
-    /// Whether the file's directory is named like tests, but is an environment.
-    pub(crate) is_in_test_environment: bool,
-    /// Whether the file's module uses Kafka Streams. It is looked up only if a finding may depend on it.
-    pub(crate) uses_streams: bool,
-    /// For a declared client, its own file in the deepest module. The build of that module gives the release.
-    pub(crate) file_in_module: Option<PathBuf>,
 }
 
 impl Selection {
@@ -106,14 +86,7 @@ impl Selection {
         let mut rules: RuleSet =
             enabled.flat_map(|(former, _)| former.successors).filter_map(|id| rule(id)).collect();
         rules.add(selected);
-        Self {
-            rules,
-            severities,
-            by_current_id: selected,
-            by_former_id,
-            former_severities,
-            build: BuildFacts::default(),
-        }
+        Self { rules, severities, by_current_id: selected, by_former_id, former_severities }
     }
 
     /// Whether the finding's rule is enabled. A matching id of a removed rule takes precedence over the

@@ -125,7 +125,7 @@ fn sample_projects([low, middle, high]: &[Settings; 3]) -> Vec<Files> {
 
 fn findings(file_system: Arc<dyn FileSystem>, mut scope: Scope, working_dir: &Path) -> BTreeSet<String> {
     scope.here = working_dir.into();
-    scope.overrides = scope.overrides.with_profiles(&["prod".into()]);
+    scope.overrides.profiles = Some(vec!["prod".into()]);
     let run = Check { scope, ..Check::default() }.run_in(file_system, &mut NoNotices).unwrap();
     assert!(!run.incomplete);
     let describe = |Finding { file, span, rule, severity, clients, message, .. }: &Finding| {

@@ -190,7 +190,7 @@ fn requires_read_committed(inventory: &Inventory, lookup: &Lookup) -> bool {
     let mut seen = HashSet::new();
     let projects = inventory.files.iter().map(|file| &file.task.applied.project);
     let mut projects = projects.filter(|project| seen.insert(Arc::as_ptr(project)));
-    lookup.gate.required.iter().any(asks)
+    lookup.options().required.iter().any(asks)
         || projects.any(|project| project.all_requirements().iter().any(asks))
 }
 

@@ -124,7 +124,7 @@ impl<'a> History<'a> {
         for root in &*self.request.lookup.roots {
             revision.files.accept_spelling(root);
         }
-        if self.request.lookup.gate.renderer.is_some() {
+        if self.request.lookup.options().renderer.is_some() {
             reveal_downloads(&self.work_tree, &mut revision.files);
         }
         Ok(revision)

@@ -155,8 +155,8 @@ impl Baselines {
             return Ok(());
         }
 
-        if lookup.gate.tracked_only {
-            let flag = if lookup.gate.reads_index { "--staged" } else { "--tracked" };
+        if lookup.options().tracked_only {
+            let flag = if lookup.options().reads_index { "--staged" } else { "--tracked" };
             for path in &baselines {
                 let file = normalize_path(working_dir.join(path));
                 if Disk.is_file(&file) && !file_system.is_file(&file) {
@@ -195,7 +195,7 @@ impl Baselines {
     pub(super) fn paths_to_read(&self, lookup: &Lookup, run: &Run) -> Vec<PathBuf> {
         match &self.known {
             Some(named) => vec![named.clone()],
-            None if lookup.gate.ignores_baseline => Vec::new(),
+            None if lookup.options().ignores_baseline => Vec::new(),
             // The baseline that gains entries decides which findings it lacks.
             None if self.write => sorted_unique(
                 configured_paths(lookup, run).into_iter().chain([self.path_to_write(lookup, run)]),
@@ -403,7 +403,7 @@ fn restore_old_findings(report: &mut Report) -> Vec<bool> {
 /// Returns the files that decide what a new baseline keeps. `--tracked` hides untracked files, whose entries would then
 /// be dropped like those of deleted ones. It may even hide the baseline.
 fn files_for_writing(lookup: &Lookup) -> Arc<dyn FileSystem> {
-    if lookup.gate.tracked_only { Arc::new(Disk) } else { Arc::clone(&lookup.file_system) }
+    if lookup.options().tracked_only { Arc::new(Disk) } else { Arc::clone(&lookup.file_system) }
 }
 
 /// Returns the baselines that the run's `ackward.toml` files name.

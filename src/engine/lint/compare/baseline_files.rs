@@ -63,9 +63,8 @@ impl BaselineFiles<'_> {
         };
 
         let lacks_build = left_out.iter().any(|path| is_build_file(&slash_path(path)));
-        let unread = tasks
-            .iter()
-            .filter(|task| task.applied.selection.build.is_invalid || (lacks_build && is_guessed(task)));
+        let unread =
+            tasks.iter().filter(|task| task.applied.build.is_invalid || (lacks_build && is_guessed(task)));
         root.with_unread_builds(unread.map(|task| task.input.shown.clone()).collect())
             .with_paths_not_checked_out(left_out)
     }

@@ -59,7 +59,7 @@ pub(crate) fn apply(
 
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
-    let values = if request.lookup.gate.lists_changes {
+    let values = if request.lookup.options().lists_changes {
         value_changes::find(&old.pass.clients, &pass.clients, pairs)
     } else {
         Vec::new()

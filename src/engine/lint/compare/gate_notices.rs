@@ -140,7 +140,9 @@ pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeS
         for task in pass.run.tasks.iter().filter(|task| !task.applied.selection.rules.contains(rule)) {
             let project = &task.applied.project;
             let name = &task.input.shown;
-            if request.lookup.gate.required.is_some() || !project.requirements(Path::new(name)).is_empty() {
+            if request.lookup.options().required.is_some()
+                || !project.requirements(Path::new(name)).is_empty()
+            {
                 let config = project.layers.first().map_or(name.as_str(), |layer| &layer.shown);
                 statements.insert(((config.to_owned(), format!("`{}` is disabled", rule.id)), name.clone()));
             }

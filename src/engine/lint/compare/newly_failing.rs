@@ -12,7 +12,7 @@ use super::{base_pass::BasePass, baseline::Baselines};
 use crate::{
     analysis::{
         finding::Finding,
-        report::{DEFAULT_FILE, match_in_place},
+        report::{BaselineStep, DEFAULT_FILE, match_in_place},
     },
     base::sort::sorted_unique,
     engine::lint::{pass::run::Run, request::lookup::Lookup},
@@ -25,16 +25,6 @@ enum Effect {
     BelowThreshold,
     InBaseline,
     Failed,
-}
-
-/// The baseline that accepts the findings which block a change.
-pub(crate) enum BaselineStep {
-    /// It covered all of them before the change.
-    Renew(PathBuf),
-    /// It exists, and the project forbids comments.
-    Extend(PathBuf),
-    /// The project forbids comments, and its `ackward.toml` has to name a new baseline.
-    Create { path: PathBuf, policy: String },
 }
 
 /// The effects of the findings in a base revision.

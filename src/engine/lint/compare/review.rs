@@ -92,7 +92,7 @@ pub(crate) fn review(
         exceptions,
         lists_exceptions: false,
         improvements: sorted_unique(improvements),
-        changes: request.lookup.gate.lists_changes.then_some(values),
+        changes: request.lookup.options().lists_changes.then_some(values),
         services: services
             .map(|(path, names)| (path.into(), names.into_iter().map(|name| name.full).collect()))
             .collect(),

@@ -10,7 +10,7 @@ use crate::{
     base::sort::sorted_unique,
     base::vfs::Disk,
     engine::lint::request::file_request::FileRequest,
-    engine::lint::{Check, GateOptions, NoNotices, Scope},
+    engine::lint::{Check, NoNotices, RunOptions, Scope},
 };
 
 const COMMITTED: &str = "enable.auto.commit=false\nisolation.level=read_committed\n";
@@ -49,8 +49,11 @@ fn stage(root: &Path, paths: &str, id: &str, [plain, edited]: [&str; 2]) {
 fn successions(scope: Scope) -> Vec<String> {
     let check = Check { scope, ..Check::default() };
     let mut request = FileRequest::new(Arc::new(Disk), &check.scope, &mut NoNotices).unwrap();
-    request.lookup.gate.lists_clients = true;
-    request.lookup.gate.has_base = true;
+    request.lookup = request.lookup.with_options(RunOptions {
+        lists_clients: true,
+        has_base: true,
+        ..RunOptions::default()
+    });
     let (pass, _) = check.first_pass(&request, &mut NoNotices).unwrap();
     let history = History::open(&check.scope, &check.brokers, &request).unwrap();
     let old = history.check(&history.git.base("HEAD").unwrap(), &pass.run, &mut NoNotices).unwrap();
@@ -62,10 +65,10 @@ fn successions(scope: Scope) -> Vec<String> {
 
 fn run_hook(scope: Scope) -> String {
     let check = Check { scope, diff_base: Some("HEAD".into()), ..Check::default() };
-    let gate = GateOptions { tracked_only: true, finds_deciding_lines: true, ..GateOptions::default() };
-    let (run, result) = check.run_with_options(gate, &mut NoNotices).unwrap();
+    let options = RunOptions { tracked_only: true, finds_deciding_lines: true, ..RunOptions::default() };
+    let run = check.run_with_options(options, &mut NoNotices).unwrap();
     let rules = run.report.findings.iter().filter(|one| one.severity > Severity::Info).map(|one| one.rule);
-    let names = sorted_unique(rules.chain(result.review.notices.iter().map(|notice| notice.kind)));
+    let names = sorted_unique(rules.chain(run.details.review.notices.iter().map(|notice| notice.kind)));
     format!("exit {} {}", u8::from(run.fails()), names.join(", ")).trim_end().into()
 }
 

@@ -62,7 +62,7 @@ impl ParsedFile<'_> {
             Arc::make_mut(&mut applied).library = library;
         }
         if classification.kind.is_client() && may_configure_streams(document, files) {
-            Arc::make_mut(&mut applied).selection.build.uses_streams = true;
+            Arc::make_mut(&mut applied).build.uses_streams = true;
         }
         Ok(applied)
     }

@@ -75,7 +75,7 @@ impl Inventory {
         notices: &mut dyn Notices,
         extend: impl FnOnce(&mut Self, &mut dyn Notices) -> Result<(), Error>,
     ) -> Result<Self, Error> {
-        let mut inventory = match &request.lookup.gate.renderer {
+        let mut inventory = match &request.lookup.options().renderer {
             Some(renderer) => Self::read_rendered(request, renderer, partners, notices)?,
             None => Self::read(request, partners, notices)?,
         };

@@ -62,7 +62,7 @@ impl MissingFile {
         let scope = Scope { here: lookup.here.clone(), ..Scope::default() };
         let inputs = files::find_in(&*lookup.file_system, &scope, &[directory.into()]).0.inputs;
         let (mut loaded, _) =
-            load_clients(lookup.without_gate().with_separate_notices(), inputs, &mut NoNotices)
+            load_clients(lookup.without_options().with_separate_notices(), inputs, &mut NoNotices)
                 .unwrap_or_default();
         loaded.retain(|(task, document)| {
             classify(document).roles().contains(&role) && is_available(task, lookup)

@@ -10,14 +10,15 @@ use super::{
 };
 use crate::{
     analysis::report::NotChecked,
-    base::version::VersionSet,
-    base::vfs::{Disk, FileSystem},
-    engine::lint::NoNotices,
+    base::{
+        version::VersionSet,
+        vfs::{Disk, FileSystem},
+    },
     engine::lint::{
-        Error, Notices, parallel,
+        Error, NoNotices, Notices, parallel,
         request::{
-            documents::DocumentCache, file_request::FileRequest, files::Input, lookup::Lookup, scope::Scope,
-            task::Task,
+            documents::DocumentCache, file_request::FileRequest, files::Input, lookup::Lookup,
+            options::RunOptions, scope::Scope, task::Task,
         },
     },
     input::document::Document,
@@ -103,9 +104,10 @@ pub(crate) fn load_clients(
 }
 
 /// Like [`load_clients`], with all other clients of their files, such as a branch in code that loads none of the `inputs`.
-pub(crate) fn load_with_other_branches(mut lookup: Lookup, inputs: Vec<Input>) -> Result<Loaded, Error> {
+pub(crate) fn load_with_other_branches(lookup: Lookup, inputs: Vec<Input>) -> Result<Loaded, Error> {
     // Each environment's edit is tried in turn, so assembling them all for each would take quadratic time.
-    lookup.gate.skips_other_environments = true;
+    let options = RunOptions { skips_other_environments: true, ..lookup.options().clone() };
+    let lookup = lookup.with_options(options);
     load(&FileRequest::for_inputs(lookup, inputs), true, &mut NoNotices)
 }
 

@@ -297,9 +297,7 @@ fn is_read_by_other_client(
     }
 
     // Streams code that was not followed may get the file. The file's own finding is then an info that says so.
-    if client.file != finding.file.0
-        && file.task.applied.selection.build.uses_streams
-        && is_key_of(Role::Streams, key)
+    if client.file != finding.file.0 && file.task.applied.build.uses_streams && is_key_of(Role::Streams, key)
     {
         return true;
     }

@@ -61,14 +61,14 @@ pub(super) fn apply_file_settings(
 
     let mut subjects = SubjectFinder::default();
     for finding in &mut found {
-        if lookup.gate.detail == Detail::Full {
+        if lookup.options().detail == Detail::Full {
             let reason = explain_severity(finding, &finding.settings(files));
             finding.advice.clauses.extend(reason);
         }
         describe_clients(finding, file, files);
         let patches = patch_digests(finding, files, &patch_gaps);
         finding.reach.causes.patches = patches;
-        if lookup.gate.has_base {
+        if lookup.options().has_base {
             finding.subject = subjects.subject_of(finding, files).map(Box::new);
         }
         log::debug!("{}: {}: {:?}", file.name(), finding.rule, finding.evidence);

@@ -10,10 +10,10 @@ use super::{
     places::{anchor_requirement, move_to_override, move_to_suppressing_file, relocate},
 };
 #[cfg(feature = "tree-sitter")]
-use crate::analysis::finding::ClientId;
+use crate::engine::lint::request::options::Purpose;
 use crate::{
     analysis::{
-        finding::{Finding, Related},
+        finding::{ClientId, Finding, Related},
         rule::{Evaluation, Rule, rule},
     },
     base::{rule_id, source::Span},
@@ -27,7 +27,7 @@ use crate::{
                 settings_files,
             },
             parallel,
-            request::lookup::{Lookup, Purpose},
+            request::lookup::Lookup,
             rules::{
                 assumptions::Assumptions,
                 context::Context,
@@ -59,7 +59,7 @@ pub(crate) fn collect(
     windows: &mut WindowResults,
 ) -> Collected {
     let files = &inventory.files;
-    let runs_rules = lookup.gate.purpose != Purpose::Standings;
+    let runs_rules = lookup.options().purpose != Purpose::Standings;
     let groups = if runs_rules { ClientGroup::all(files, &inventory.links, context) } else { Vec::new() };
     let assumptions = Assumptions::new(inventory, &groups, context);
 

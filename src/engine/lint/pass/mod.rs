@@ -1,6 +1,7 @@
 //! Step 6: runs the earlier steps once, and merges their findings into a report.
 
 mod declared_scope;
+pub(super) mod details;
 mod duplicates;
 mod file_findings;
 pub(super) mod finding_settings;

@@ -6,6 +6,7 @@ use std::{
 };
 
 use super::{
+    details::RunDetails,
     file_findings::FileFindings,
     finding_settings::FindingSettings,
     findings::{self, Collected},
@@ -74,6 +75,8 @@ pub struct Run {
     pub differences: Differences,
     /// Whether a path could not be followed or a file could not be read.
     pub incomplete: bool,
+    /// Empty until the last pass has ended.
+    pub(crate) details: RunDetails,
 }
 
 impl Run {
@@ -154,7 +157,7 @@ impl Pass {
 
         // The report starts without files or findings.
         let lookup = &request.lookup;
-        let gate = &lookup.gate;
+        let options = lookup.options();
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
         let run = Run {
             report: Report {
@@ -168,20 +171,27 @@ impl Pass {
             piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
             differences: patch_differences(&inventory, context),
             incomplete: request.failed,
+            details: RunDetails::default(),
         };
 
         // List the clients, if the run needs them.
-        let detail = match (gate.has_base, gate.lists_changes) {
+        let detail = match (options.has_base, options.lists_changes) {
             (false, _) => RowDetail::Guarantees,
             (true, false) => RowDetail::Full,
             (true, true) => RowDetail::Values,
         };
-        let clients =
-            if gate.lists_clients { gate::list_all_clients(&inventory, context, detail) } else { Vec::new() };
-        let readers_at_risk =
-            if gate.has_base { None } else { ReadersAtRisk::find(&clients, &boundary, &inventory, lookup) };
+        let clients = if options.lists_clients {
+            gate::list_all_clients(&inventory, context, detail)
+        } else {
+            Vec::new()
+        };
+        let readers_at_risk = if options.has_base {
+            None
+        } else {
+            ReadersAtRisk::find(&clients, &boundary, &inventory, lookup)
+        };
         let mut pairing_notes = Vec::from_iter(note_producers_without_broker(&inventory.files, context));
-        if gate.detail == Detail::Full {
+        if options.detail == Detail::Full {
             pairing_notes.extend(boundary.notes);
         }
 
@@ -248,7 +258,12 @@ impl Pass {
 
         self.report_unread_input(notices);
         let nothing_checked = self.run.tasks.is_empty() && !self.run.incomplete && !request.all_excluded;
-        self.skipped.emit_notes(request.inputs.len(), nothing_checked, request.lookup.gate.detail, notices);
+        self.skipped.emit_notes(
+            request.inputs.len(),
+            nothing_checked,
+            request.lookup.options().detail,
+            notices,
+        );
     }
 
     /// Reports unreadable files and exceeded limits, and adds what was not checked to the report.

@@ -18,7 +18,7 @@ use crate::{
         Brokers, Context, Error, NoNotices, Notices, Progress,
         compare::baseline::{Baselines, Coverage},
         pass::run::Pass,
-        request::{file_request::FileRequest, lookup::GateOptions, scope::Scope},
+        request::{file_request::FileRequest, options::RunOptions, scope::Scope},
     },
     kafka::{DeliveryUse, is_secret_key},
     workspace::project::{Declaration, DeclarationKind},
@@ -40,10 +40,10 @@ pub(crate) struct Audit {
 
 impl Audit {
     /// Checks the files of a scope on the disk.
-    pub(crate) fn run(scope: &Scope, gate: GateOptions, notices: &mut dyn Notices) -> Result<Self, Error> {
+    pub(crate) fn run(scope: &Scope, options: RunOptions, notices: &mut dyn Notices) -> Result<Self, Error> {
         let mut notices = ErrorLog { notices, errors: Vec::new() };
         let mut request = FileRequest::new(Arc::new(Disk), scope, &mut notices)?;
-        request.lookup.gate = GateOptions { lists_clients: true, ..gate };
+        request.lookup = request.lookup.with_options(RunOptions { lists_clients: true, ..options });
         let context = Context::new(request.inputs.iter(), &request.lookup, &Brokers::default())?;
         let mut pass = Pass::new(&request, &context, &mut notices)?;
         pass.report_unread_input(&mut notices);
@@ -118,7 +118,7 @@ fn declarations(request: &FileRequest, report: &Report, public: &[(usize, &str)]
         })
     });
 
-    let flag = lookup.gate.required.iter().map(|required| {
+    let flag = lookup.options().required.iter().map(|required| {
         let names: Vec<_> = required.guarantees.iter().map(|guarantee| guarantee.name()).collect();
         let scope = if required.accepts_written { " --as-written" } else { "" };
         Declaration::of_flag(DeclarationKind::Requirement, format!("--require {}{scope}", names.join(",")))

@@ -2,15 +2,14 @@
 
 use std::{collections::HashSet, path::PathBuf, sync::Arc};
 
-use crate::engine::lint::Scope;
 use crate::{
     analysis::report::NotChecked,
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
         lint::{
-            Brokers, Context, Error, Lookup, NoNotices, Notices,
+            Brokers, Context, Error, Lookup, NoNotices, Notices, Scope,
             load::{inventory::Inventory, reading::report_unreadable, skipped::report_limits},
-            request::{file_request::FileRequest, files},
+            request::{file_request::FileRequest, files, options::RunOptions},
             rules::{deployed::DeployedClients, siblings::load_siblings},
         },
         window::{LocatedPipeline, SavedWindows},
@@ -71,7 +70,8 @@ impl Listing {
     #[cfg(feature = "system")]
     pub(crate) fn with_overrides(scope: &Scope) -> Result<Self, Error> {
         let mut request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
-        request.lookup.gate.checks_timeout = true;
+        request.lookup =
+            request.lookup.with_options(RunOptions { checks_timeout: true, ..RunOptions::default() });
         Self::load(&request, SavedWindows::default(), &Brokers::default(), &mut NoNotices)
     }
 

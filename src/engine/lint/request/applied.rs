@@ -1,9 +1,6 @@
 //! The settings that apply to a file, and the releases that its clients are checked against.
 
-use std::{collections::BTreeSet, path::Path, sync::Arc};
-
-use super::patches::Patches;
-use super::release_spec::ReleaseSpec;
+use super::{patches::Patches, release_spec::ReleaseSpec};
 use crate::{
     analysis::{finding::Severity, rule::ReleaseCertainty},
     base::text::and_more,
@@ -13,6 +10,29 @@ use crate::{
     kafka::Role,
     workspace::project::{Project, Selection, SettingSource, Settings},
 };
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+/// The facts from a file's build that change how the rules treat the file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
+pub(crate) struct BuildFacts {
+    /// Whether the build or the settings name a newer release of kafka-clients than the rules know.
+    pub(crate) is_release_newer: bool,
+    /// Whether the release is assumed because a build file cannot be parsed.
+    pub(crate) is_invalid: bool,
+    /// Whether a Gradle `Test` task runs the file's source set.
+    pub(crate) is_run_by_test_task: bool,
+    /// Whether the file's directory is named like tests, but is an environment.
+    pub(crate) is_in_test_environment: bool,
+    /// Whether the file's module uses Kafka Streams. It is looked up only if a finding may depend on it.
+    pub(crate) uses_streams: bool,
+    /// For a declared client, its own file in the deepest module. The build of that module gives the release.
+    pub(crate) file_in_module: Option<PathBuf>,
+}
 
 /// The resolved ackward settings for a file.
 ///
@@ -31,6 +51,7 @@ pub struct FileSettings {
     pub client_from: ReleaseOrigin,
     pub(crate) certainty: ReleaseCertainty,
     pub(crate) library: FileLibrary,
+    pub(crate) build: BuildFacts,
     /// The explicitly configured role of the file, and where it was set.
     pub role: Option<(Role, String)>,
     /// Whether the file is its client's complete configuration.
@@ -187,7 +208,7 @@ impl FileSettings {
 
     /// Returns the file whose build gives the release to the clients of `file`.
     pub(crate) fn built_file<'a>(&'a self, file: &'a Path) -> &'a Path {
-        self.selection.build.file_in_module.as_deref().unwrap_or(file)
+        self.build.file_in_module.as_deref().unwrap_or(file)
     }
 
     /// Lets the file's content decide its role.
@@ -202,8 +223,8 @@ impl FileSettings {
         self.client_because = release.spec.because.into();
         self.client_from = release.from;
         self.certainty = release.certainty;
-        self.selection.build.is_release_newer = release.is_newer;
-        self.selection.build.is_invalid = release.is_build_invalid;
+        self.build.is_release_newer = release.is_newer;
+        self.build.is_invalid = release.is_build_invalid;
     }
 
     /// Whether the release of this part of a file is a guess. Always false for a broker, which has no client
@@ -223,7 +244,7 @@ impl FileSettings {
         match part.non_java_clients().next() {
             Some(client) => client.release_source == ReleaseSource::Newer,
             None => {
-                self.selection.build.is_release_newer
+                self.build.is_release_newer
                     && matches!(
                         self.releases_for(part).from,
                         ReleaseOrigin::Settings | ReleaseOrigin::Unclear
@@ -240,9 +261,8 @@ impl FileSettings {
             part.non_java_clients().any(|client| client.library == ClientLibrary::LibrdkafkaOrJava)
         };
         let mut guessed = document.parts_or_self().iter().filter(|part| self.is_release_guessed(part));
-        let part = guessed.find(|part| {
-            self.selection.build.is_invalid || self.is_release_newer(part) || is_library_unclear(part)
-        })?;
+        let part = guessed
+            .find(|part| self.build.is_invalid || self.is_release_newer(part) || is_library_unclear(part))?;
 
         let releases = self.releases_for(part);
         let requested = (releases.from == ReleaseOrigin::Settings).then_some(&self.settings.client);

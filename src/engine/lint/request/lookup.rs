@@ -9,19 +9,20 @@ use std::{
 use ignore::gitignore::Gitignore;
 
 use super::{
-    applied::{FileLibrary, FileSettings, ReleaseOrigin},
+    applied::{BuildFacts, FileLibrary, FileSettings, ReleaseOrigin},
     deciding_files::DecidingFiles,
     files::Input,
+    options::RunOptions,
     release_clues::ReleaseClues,
     scope::Overrides,
 };
 use crate::{
-    analysis::{rows::Requirement, rule::ReleaseCertainty},
+    analysis::rule::ReleaseCertainty,
     base::source::{Source, escaped, normalize_path},
     base::spelling,
     base::version::VersionSet,
     base::vfs::{Disk, FileSystem, Memory},
-    engine::lint::{Error, Notices, notices::Detail},
+    engine::lint::{Error, Notices},
     input::assembly::{EditorTexts, Files},
     input::layout::SourceSet,
     input::layout::is_in_test_environment,
@@ -48,7 +49,7 @@ pub struct Lookup {
     pub(crate) roots: Arc<[PathBuf]>,
     /// The patterns passed to `--exclude`.
     pub(crate) exclusions: Arc<Gitignore>,
-    pub(crate) gate: GateOptions,
+    options: Arc<RunOptions>,
     /// The rendered files in `file_system`.
     pub(crate) renders: Arc<super::rendering::renders::Renders>,
     /// For a base revision, the lookup of the current one.
@@ -64,58 +65,21 @@ pub struct Lookup {
     emitted_notices: Arc<Mutex<BTreeSet<String>>>,
 }
 
-/// Options of a check that cannot be added to the public structs without a breaking change.
-#[derive(Clone, Debug, Default)]
-#[allow(clippy::struct_excessive_bools, reason = "independent flags")]
-pub(crate) struct GateOptions {
-    pub(crate) required: Option<Arc<Requirement>>,
-    pub(crate) fails_on_unchecked: bool,
-    /// Whether to disregard the `baseline` of `ackward.toml`.
-    pub(crate) ignores_baseline: bool,
-    /// Whether to disregard the files that git does not track.
-    pub(crate) tracked_only: bool,
-    /// Whether to read those that it tracks from the index.
-    pub(crate) reads_index: bool,
-    /// Whether to resolve the guarantees of every client.
-    pub(crate) lists_clients: bool,
-    /// Whether only the findings that a base revision lacks are reported. Only then do rows and findings carry the
-    /// facts that a comparison needs.
-    pub(crate) has_base: bool,
-    /// Whether a comparison lists the effective values that differ.
-    pub(crate) lists_changes: bool,
-    pub(crate) detail: Detail,
-    /// Whether the output itself says which clients have an assumed release, so that no note needs to.
-    pub(crate) names_assumed_release: bool,
-    pub(crate) purpose: Purpose,
-    /// Runs Helm and Kustomize. Only `--render` sets it.
-    pub(crate) renderer: Option<Arc<crate::workspace::rendering::Renderer>>,
-    /// Whether to find the line that costs a rendered client a guarantee, which takes further renders.
-    pub(crate) finds_deciding_lines: bool,
-    /// Whether it does so for a `yes` too.
-    pub(crate) finds_lines_of_yes: bool,
-    /// Whether to leave out the environments of a declared client that load none of the requested files.
-    pub(crate) skips_other_environments: bool,
-    /// Whether to search for overrides of the transaction timeout even if the project has no saved window.
-    pub(crate) checks_timeout: bool,
-}
-
-/// The results that a run has to produce.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Purpose {
-    #[default]
-    Findings,
-    /// The standing of each client under the requirements. No other rule runs.
-    Standings,
-    Both,
-}
-
 /// A one-entry cache keyed by directory, which suffices because files arrive sorted by directory.
 type LastDirectory<T> = Arc<Mutex<Option<(PathBuf, Arc<T>)>>>;
 
 impl Lookup {
+    pub(crate) fn options(&self) -> &RunOptions {
+        &self.options
+    }
+
+    pub(crate) fn with_options(self, options: RunOptions) -> Self {
+        Self { options: Arc::new(options), ..self }
+    }
+
     /// Whether a gap in `project` fails the run.
     pub(crate) fn fails_on_unchecked(&self, project: &Project) -> bool {
-        self.gate.fails_on_unchecked || project.fails_on_unchecked()
+        self.options.fails_on_unchecked || project.fails_on_unchecked()
     }
 
     /// Creates a lookup for files on disk, loading the `config` file if there is one.
@@ -138,9 +102,9 @@ impl Lookup {
         Ok(Self {
             here: working_dir.into(),
             isolated,
-            profiles: overrides.profiles(),
+            profiles: overrides.profiles.clone(),
             overrides,
-            gate: GateOptions::default(),
+            options: Arc::default(),
             renders: Arc::default(),
             current: None,
             editor_texts: None,
@@ -172,9 +136,9 @@ impl Lookup {
 
     /// Returns a copy that checks a base revision with the options of the `current` one.
     pub(crate) fn as_base_of(&self, current: &Self) -> Self {
-        let gate = current.gate.clone();
+        let options = Arc::clone(&current.options);
         let current = Some(Arc::new(current.with_separate_notices()));
-        Self { gate, current, ..self.with_separate_notices() }
+        Self { options, current, ..self.with_separate_notices() }
     }
 
     pub(crate) const fn is_base_revision(&self) -> bool {
@@ -194,8 +158,8 @@ impl Lookup {
     }
 
     /// Returns a copy for loading single clients again, which renders nothing and keeps its notices to itself.
-    pub(crate) fn without_gate(&self) -> Self {
-        Self { gate: GateOptions::default(), ..self.with_separate_notices() }
+    pub(crate) fn without_options(&self) -> Self {
+        Self { options: Arc::default(), ..self.with_separate_notices() }
     }
 
     /// Returns a copy with a separate record of notices, so that using it does not suppress them in the
@@ -283,7 +247,7 @@ impl Lookup {
             return Ok(None);
         };
         let mut applied = self.resolve_settings(&deciding, notices)?;
-        applied.selection.build.file_in_module = Some(deciding.in_module.into());
+        applied.build.file_in_module = Some(deciding.in_module.into());
         Ok(Some(Arc::new(applied)))
     }
 
@@ -336,11 +300,16 @@ impl Lookup {
             (role, because)
         });
 
-        let mut selection = Selection::of(&settings);
         let path = normalize_path(self.here.join(files.last));
-        selection.build.is_run_by_test_task = self.is_run_by_test_task(&path);
-        selection.build.is_in_test_environment =
-            is_in_test_environment(&path, project.root(&self.here), &*self.file_system);
+        let build = BuildFacts {
+            is_run_by_test_task: self.is_run_by_test_task(&path),
+            is_in_test_environment: is_in_test_environment(
+                &path,
+                project.root(&self.here),
+                &*self.file_system,
+            ),
+            ..BuildFacts::default()
+        };
 
         let mut applied = FileSettings {
             clients: VersionSet::NONE,
@@ -352,7 +321,8 @@ impl Lookup {
             role,
             complete: settings.complete.value,
             fail_on: settings.fail_on.value.min_severity(),
-            selection,
+            build,
+            selection: Selection::of(&settings),
             settings,
             project,
         };

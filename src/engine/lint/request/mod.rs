@@ -11,6 +11,7 @@ pub(crate) mod logs;
 pub(in crate::engine) mod lookup;
 #[cfg(feature = "system")]
 mod non_java_releases;
+pub(in crate::engine) mod options;
 pub(super) mod patches;
 pub(in crate::engine) mod pipelines;
 mod project_info;

@@ -153,7 +153,7 @@ impl ProjectInfo for Lookup {
         let project = self.project(file.parent().unwrap_or(file));
         let mut keys = project.map(|project| project.checked_keys()).unwrap_or_default();
 
-        if self.gate.checks_timeout {
+        if self.options().checks_timeout {
             keys.extend(PAUSE_KEYS.map(KeyId::name));
         }
         sorted_unique(keys)

@@ -1,9 +1,6 @@
 //! The inputs of a run, and the caller's overrides of the project settings.
 
-use std::{
-    io,
-    path::{Path, PathBuf},
-};
+use std::{io, path::PathBuf};
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
@@ -24,8 +21,10 @@ pub struct Scope {
     /// The working directory, against which relative paths are resolved.
     pub here: PathBuf,
     /// The files to read and directories to search. Defaults to `here` if there are no paths and no in-memory
-    /// sources. As in git, `:(exclude)PATTERN` excludes paths: see [`Scope::exclude`].
+    /// sources.
     pub paths: Vec<PathBuf>,
+    /// The `.gitignore` patterns of the files and directories to skip, relative to `here`.
+    pub exclude: Vec<String>,
     /// In-memory sources, such as an editor buffer or standard input. Each replaces the file with the same
     /// name.
     pub given: Vec<Source>,
@@ -37,27 +36,18 @@ pub struct Scope {
     pub overrides: Overrides,
 }
 
-const EXCLUDE: &str = ":(exclude)";
-
 impl Scope {
-    /// Skips the files and directories that match a `.gitignore` pattern, relative to `here`.
-    pub fn exclude(&mut self, pattern: &str) {
-        self.paths.push(format!("{EXCLUDE}{pattern}").into());
-    }
-
     /// The files and directories to search.
     pub(crate) fn roots(&self) -> Vec<PathBuf> {
-        let roots: Vec<_> =
-            self.paths.iter().filter(|path| exclusion_pattern(path).is_none()).cloned().collect();
-        if roots.is_empty() && self.given.is_empty() { vec![".".into()] } else { roots }
+        if self.paths.is_empty() && self.given.is_empty() { vec![".".into()] } else { self.paths.clone() }
     }
 
     /// Returns a scope with the same settings and exclusions that reads only `roots`.
     pub(crate) fn with_roots(&self, roots: &[PathBuf]) -> Self {
-        let exclusions = self.paths.iter().filter(|path| exclusion_pattern(path).is_some());
         Self {
             here: self.here.clone(),
-            paths: roots.iter().chain(exclusions).cloned().collect(),
+            paths: roots.into(),
+            exclude: self.exclude.clone(),
             given: Vec::new(),
             config: self.config.clone(),
             isolated: self.isolated,
@@ -65,19 +55,15 @@ impl Scope {
         }
     }
 
-    /// The matcher for the patterns passed to [`Scope::exclude`].
+    /// The matcher for `exclude`.
     pub(crate) fn exclusions(&self) -> Result<Gitignore, Error> {
         let invalid = |error| Error::Read { path: "--exclude".into(), error: io::Error::other(error) };
         let mut builder = GitignoreBuilder::new(&self.here);
-        for pattern in self.paths.iter().filter_map(|path| exclusion_pattern(path)) {
+        for pattern in &self.exclude {
             builder.add_line(None, &anchor_leading_dot(pattern)).map_err(invalid)?;
         }
         builder.build().map_err(invalid)
     }
-}
-
-fn exclusion_pattern(path: &Path) -> Option<&str> {
-    path.to_str()?.strip_prefix(EXCLUDE)
 }
 
 /// Settings that take precedence over the project configuration. Each field corresponds to the flag of the
@@ -90,6 +76,10 @@ pub struct Overrides {
     pub role: Option<Role>,
     /// Whether each file is its client's complete configuration.
     pub complete: bool,
+    /// The only profiles to activate, or `None` for each profile in turn.
+    pub profiles: Option<Vec<String>>,
+    /// Whether to also run the rules that are in preview.
+    pub preview: bool,
     /// If not empty, the only rules or groups to run.
     pub select: Vec<String>,
     /// The rules or groups to disable.
@@ -105,45 +95,16 @@ impl From<&str> for Overrides {
     }
 }
 
-/// A sentinel in [`Overrides::select`] that enables preview rules. Adding a field to `Overrides` would be a
-/// breaking change.
-const PREVIEW: &str = "+preview";
-
-/// The prefix of a sentinel in [`Overrides::select`] that activates a profile.
-const PROFILE: &str = "+profile=";
-
 impl Overrides {
-    /// Activates exactly these profiles, as `--profile` does. Call it after setting `select`.
-    pub fn with_profiles(mut self, profiles: &[String]) -> Self {
-        self.select.extend(profiles.iter().map(|profile| format!("{PROFILE}{}", profile.trim())));
-        self
-    }
-
-    pub(crate) fn profiles(&self) -> Option<Vec<String>> {
-        let mut profiles = self.select.iter().filter_map(|name| name.strip_prefix(PROFILE)).peekable();
-        profiles.peek()?;
-        Some(profiles.filter(|profile| !profile.is_empty()).map(str::to_owned).collect())
-    }
-
-    /// Enables preview rules, as `--preview` does. Call it after setting `select`.
-    pub fn with_preview(mut self) -> Self {
-        self.select.push(PREVIEW.to_owned());
-        self
-    }
-
     /// Whether `--select` or `--ignore` is set.
     pub(crate) fn filters_rules(&self) -> bool {
-        self.selectors().chain(&self.ignore).next().is_some()
-    }
-
-    fn selectors(&self) -> impl Iterator<Item = &String> {
-        self.select.iter().filter(|name| *name != PREVIEW && !name.starts_with(PROFILE))
+        !self.select.is_empty() || !self.ignore.is_empty()
     }
 
     /// Validates the rule names. An unknown name is an error in `select` and a warning in `ignore`.
     pub fn check_names(&self, notices: &mut dyn Notices) -> Result<(), Error> {
         let is_unknown = |name: &&String| RuleSet::named(name.trim()).is_none();
-        if let Some(name) = self.selectors().find(is_unknown) {
+        if let Some(name) = self.select.iter().find(is_unknown) {
             return Err(unknown_rule_error(name));
         }
         for name in self.ignore.iter().filter(is_unknown) {
@@ -168,12 +129,12 @@ impl Overrides {
             settings.fail_on = Sourced::flag(fail_on, "--fail-on");
         }
 
-        if self.select.iter().any(|name| name == PREVIEW) {
+        if self.preview {
             settings.preview = Sourced::flag(true, "--preview");
         }
-        if self.selectors().next().is_some() {
+        if !self.select.is_empty() {
             let named = |name: &String| Sourced::flag(name.trim().to_owned(), "--select");
-            settings.select = Some(self.selectors().map(named).collect());
+            settings.select = Some(self.select.iter().map(named).collect());
             settings.steps.clear();
         }
 
@@ -191,4 +152,10 @@ fn unknown_rule_error(name: &str) -> Error {
     let set_names: Vec<String> = RuleSet::names().collect();
     let names = rules().iter().map(|rule| rule.id).chain(set_names.iter().map(String::as_str));
     Error::UnknownRule { rule: name.into(), near: nearest::similar_names(&name.to_lowercase(), names) }
+}
+
+/// Converts the values of `--profile` for [`Overrides::profiles`]. An empty value selects the start without a profile.
+pub(crate) fn chosen_profiles(values: &[String]) -> Option<Vec<String>> {
+    let names = values.iter().map(|name| name.trim()).filter(|name| !name.is_empty());
+    (!values.is_empty()).then(|| names.map(str::to_owned).collect())
 }

@@ -89,10 +89,9 @@ impl Task {
     /// Whether the file belongs to tests.
     pub(crate) fn is_test(&self, working_dir: &Path) -> bool {
         let path = normalize_path(self.input.path(working_dir));
-        let FileSettings { project, selection, .. } = &*self.applied;
-        selection.build.is_run_by_test_task
-            || (project.is_test_file(&path, project.root(working_dir))
-                && !selection.build.is_in_test_environment)
+        let FileSettings { project, build, .. } = &*self.applied;
+        build.is_run_by_test_task
+            || (project.is_test_file(&path, project.root(working_dir)) && !build.is_in_test_environment)
     }
 
     /// Returns the stage that the file's path names. Directories above its repository do not count.

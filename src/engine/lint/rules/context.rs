@@ -189,7 +189,7 @@ impl Context {
 
         let origin = task.applied.client_from;
         let is_newer = matches!(origin, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)
-            && task.applied.selection.build.is_release_newer;
+            && task.applied.build.is_release_newer;
         guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut findings);
 
         // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
@@ -212,7 +212,7 @@ impl Context {
                 .any(|part| task.applied.is_release_guessed(part)),
             is_role_given: task.applied.role.is_some(),
             is_test: task.is_test(&self.here),
-            is_beside_streams: task.applied.selection.build.uses_streams,
+            is_beside_streams: task.applied.build.uses_streams,
             stage: task.stage(&self.here),
             ..CheckTarget::new(file, releases)
         }

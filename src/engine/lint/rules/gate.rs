@@ -36,8 +36,7 @@ use crate::{
         },
         parallel,
         request::{
-            applied::is_complete_for_requirements,
-            lookup::{Lookup, Purpose},
+            applied::is_complete_for_requirements, lookup::Lookup, options::Purpose,
             rendering::renders::RenderedFile,
         },
     },
@@ -59,7 +58,7 @@ pub(crate) fn check_requirements_and_gaps(
     evaluation: &mut Evaluation,
 ) -> Vec<Finding> {
     let file = &inventory.files[index];
-    let needs_standings = lookup.gate.purpose != Purpose::Findings;
+    let needs_standings = lookup.options().purpose != Purpose::Findings;
     let is_excluded = file.interest == Interest::Excluded;
     if is_excluded && !(needs_standings && file.has_clients()) {
         return Vec::new();
@@ -193,7 +192,7 @@ fn select_requirements(
     let inherited = inherited.iter().map(|requirement| Arc::new(requirement.for_any_service()));
 
     let selected = paths.iter().filter_map(|path| requirements_of(path, service)).flatten();
-    let requirements = selected.chain(inherited).chain(lookup.gate.required.clone());
+    let requirements = selected.chain(inherited).chain(lookup.options().required.clone());
     let mut seen = BTreeSet::new();
     requirements.filter(|requirement| seen.insert((requirement.origin.clone(), requirement.offset))).collect()
 }
@@ -222,7 +221,7 @@ fn unread_key(file: &LoadedFile, gap: &Gap) -> ClientKey {
 /// Whether the command line or the project of any loaded file has requirements.
 pub(crate) fn has_requirements(inventory: &Inventory, lookup: &Lookup) -> bool {
     let mut projects = inventory.files.iter().map(|file| &file.task.applied.project);
-    lookup.gate.required.is_some()
+    lookup.options().required.is_some()
         || projects
             .any(|project| project.enclosing_layers().any(|(enclosing, _)| enclosing.has_requirements()))
 }

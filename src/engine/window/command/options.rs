@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use crate::{
     base::source::Source,
     engine::{
-        lint::{Lookup, Overrides, Scope},
+        lint::{Lookup, Overrides, Scope, chosen_profiles},
         window::{Sizer, SizingError},
     },
     workspace::{git::display_path, project::pipeline::Pipeline},
@@ -55,7 +55,11 @@ impl Sizing {
     }
 
     pub(super) fn overrides(&self, profiles: &[String]) -> Overrides {
-        Overrides { client: self.flags.client.clone(), ..Overrides::default() }.with_profiles(profiles)
+        Overrides {
+            client: self.flags.client.clone(),
+            profiles: chosen_profiles(profiles),
+            ..Overrides::default()
+        }
     }
 
     /// Returns the directory of the nearest `ackward.toml`, unless `--config` replaces it.
@@ -72,6 +76,7 @@ impl Sizing {
     /// Returns the scope of a search for clients under `paths`.
     pub(super) fn scope(&self, paths: Vec<PathBuf>, profiles: &[String]) -> Scope {
         Scope {
+            exclude: Vec::new(),
             here: self.here.clone(),
             paths,
             given: Vec::new(),

@@ -8,7 +8,7 @@ use crate::{
     analysis::report::{BaselineRoot, retain_regressions},
     base::sample::is_sampled,
     base::source::{Source, steps},
-    engine::lint::{Baselines, Check, FixOptions, GateOptions, NoNotices, Run, Scope},
+    engine::lint::{Baselines, Check, FixOptions, NoNotices, Run, RunOptions, Scope},
     render::{
         TextStyle,
         check::{Format, diff},
@@ -47,8 +47,8 @@ fn listing_clients_does_not_copy_a_value_for_each_of_its_findings() {
         let given = vec![Source::new("producer.properties", "acks=\\\n".repeat(lines).into_bytes())];
         let check = Check { scope: Scope { given, isolated: true, ..Scope::default() }, ..Check::default() };
         // The text output lists the clients for its verdict.
-        let gate = GateOptions { lists_clients: true, ..GateOptions::default() };
-        let (run, _) = check.run_with_options(gate, &mut NoNotices).unwrap();
+        let options = RunOptions { lists_clients: true, ..RunOptions::default() };
+        let run = check.run_with_options(options, &mut NoNotices).unwrap();
         Format::Text.write(&run.report, TextStyle::default(), &mut io::sink()).unwrap();
     };
     let [_, once, twice] = [10, 2000, 4000]

@@ -35,8 +35,8 @@ pub(in super::super) fn files_naming_requested_services<'a>(
     }
 
     let has_gate = |module: &PathBuf| {
-        lookup.gate.required.is_some()
-            || lookup.gate.fails_on_unchecked
+        lookup.options().required.is_some()
+            || lookup.options().fails_on_unchecked
             || lookup.project(module).is_ok_and(|project| {
                 project.fails_on_unchecked()
                     || project.enclosing_layers().any(|(enclosing, _)| enclosing.has_requirements())

@@ -85,7 +85,7 @@ impl ClientBuilder<'_> {
 
         for order in &client.orders {
             let is_requested = order.paths().any(|path| self.requested.contains(path));
-            if is_requested || !self.lookup.gate.skips_other_environments {
+            if is_requested || !self.lookup.options().skips_other_environments {
                 self.add_load_order(client, order, role, &documents, &mut assembly)?;
             }
         }

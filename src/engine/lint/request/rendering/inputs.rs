@@ -81,7 +81,7 @@ pub(crate) fn with_rendered_files(
         request.lookup.notify_once(&note, |note| notices.note(note));
     }
 
-    if request.lookup.gate.detail == Detail::Brief {
+    if request.lookup.options().detail == Detail::Brief {
         for note in failure_notes(&results, files) {
             request.lookup.notify_once(&note, |note| notices.note(note));
         }
@@ -91,8 +91,8 @@ pub(crate) fn with_rendered_files(
     let mut renders = Renders::default();
     let mut memory = Memory::over(file_system);
     renders.is_enabled = true;
-    renders.finds_deciding_lines = request.lookup.gate.finds_deciding_lines;
-    renders.finds_lines_of_yes = request.lookup.gate.finds_lines_of_yes;
+    renders.finds_deciding_lines = request.lookup.options().finds_deciding_lines;
+    renders.finds_lines_of_yes = request.lookup.options().finds_lines_of_yes;
     let read = |render: Arc<Render>| {
         (split(&render, &root_of(&render.unit.manifest, files), files), replaced_inputs(&render, files))
     };

@@ -1,0 +1,32 @@
+//! The facts of a run that the command prints besides the findings.
+
+use crate::{
+    analysis::{
+        report::{BaselineStep, NotChecked, Review},
+        rows::ListedClient,
+    },
+    base::version::VersionSet,
+    engine::lint::{boundary::ReadersAtRisk, request::applied::ReleaseProblem},
+    kafka::Role,
+};
+
+/// The clients found in a run, and what a reviewer needs to know about it.
+#[derive(Default)]
+pub(crate) struct RunDetails {
+    /// The clients with their guarantees. Empty unless the options or `diff_base` require them.
+    pub(crate) clients: Vec<ListedClient>,
+    /// The number of those clients that meet a requirement only as written.
+    pub(crate) met_as_written: usize,
+    /// The origin of each requirement that applied to no client of a role for which it names a guarantee.
+    pub(crate) unapplied: Vec<(String, Role)>,
+    pub(crate) readers_at_risk: Option<ReadersAtRisk>,
+    /// The releases that were assumed for any checked file.
+    pub(crate) assumed: VersionSet,
+    /// A file with the reason why its release was assumed, if users need that reason.
+    pub(crate) release_problem: Option<ReleaseProblem>,
+    pub(crate) review: Review,
+    /// The gaps that the base revision does not have.
+    pub(crate) new_gaps: Vec<NotChecked>,
+    /// How a baseline accepts the findings that block a change, if that is their way out.
+    pub(crate) baseline_step: Option<BaselineStep>,
+}
