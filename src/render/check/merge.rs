@@ -281,7 +281,7 @@ impl Mistake<'_> {
             self.rules.iter().find(|rule| rule.span == merged.span && self.suits_label_of(rule))
         {
             merged.label.clone_from(&rule.label);
-            merged.lacks_first_key = false;
+            merged.lacks_first_key = rule.lacks_first_key && rule.keys.first() == merged.keys.first();
         }
         for related in findings.iter().flat_map(|finding| &finding.related) {
             let is_main_place = (merged.file, merged.span) == (related.file, Some(related.span));
