@@ -11,7 +11,7 @@ use crate::{
         check::CheckJson, effective::EffectiveJson, guarantees::GuaranteesJson, txn_window,
         upgrade::UpgradeJson, write_json,
     },
-    workspace::project::config_schema,
+    workspace::project::Config,
 };
 
 /// The formats that have a JSON schema.
@@ -45,7 +45,7 @@ impl SchemaOf {
             Self::TxnWindow => txn_window::json::schema(),
             Self::Simulate => schema_for!(Simulation),
             Self::Rule => schema_for!(RuleFile),
-            Self::Config => config_schema(),
+            Self::Config => Config::schema(),
         }
     }
 }

@@ -45,8 +45,9 @@ pub(super) struct NamedClients {
 impl NamedClients {
     fn of(layer: &Layer) -> Self {
         let mut named = Self::default();
-        for (pipeline, id) in layer.pipelines().filter(|(pipeline, _)| pipeline.value.transaction.is_some()) {
-            named.ids.extend(id.map(str::to_owned));
+        for pipeline in layer.config.pipelines.iter().filter(|pipeline| pipeline.value.transaction.is_some())
+        {
+            named.ids.extend(pipeline.value.id.clone());
             named
                 .files
                 .extend(pipeline.value.writers().map(|(_, path)| normalize_path(layer.folder.join(path))));
@@ -58,14 +59,14 @@ impl NamedClients {
 impl LocatedPipeline {
     pub(crate) fn all_in(layer: &Layer) -> impl Iterator<Item = Self> {
         let named_clients = Arc::new(NamedClients::of(layer));
-        layer.pipelines().map(move |(pipeline, id)| Self {
+        layer.config.pipelines.iter().map(move |pipeline| Self {
             named_clients: Arc::clone(&named_clients),
             config_path: Some(layer.shown.to_string()),
             line: layer.line(pipeline),
             directory: layer.folder.clone(),
             pipeline: pipeline.value.clone(),
             name: pipeline.value.name.clone(),
-            client_id: id.map(str::to_owned),
+            client_id: pipeline.value.id.clone(),
             may_only_feed: false,
         })
     }

@@ -1,20 +1,20 @@
 //! Parses `ackward.toml`, keeping the source span of each value.
 
-use std::{collections::BTreeMap, ops::Range};
-
-use schemars::{JsonSchema, Schema, SchemaGenerator};
+use schemars::{JsonSchema, Schema};
 use serde::{
-    Deserialize, Deserializer,
+    Deserialize,
     de::{DeserializeOwned, IgnoredAny},
 };
-use toml::de::{DeTable, DeValue};
 
-use super::{error::ProjectError, pipeline::Pipeline};
-use crate::{
-    analysis::finding::Severity,
-    base::source::{Source, Span},
-    kafka::Role,
+use super::{
+    error::ProjectError,
+    gate::{NamedService, Require, ServedDirectory},
+    pipeline::Pipeline,
+    properties::Properties,
+    spanned::Spanned,
 };
+use crate::{analysis::finding::Severity, base::source::Source, kafka::Role};
+use std::{collections::BTreeMap, path::PathBuf};
 
 /// The file name of a project's configuration.
 pub const FILE_NAME: &str = "ackward.toml";
@@ -57,6 +57,20 @@ pub struct Config {
     /// Clients that work together.
     #[serde(rename = "pipeline")]
     pub pipelines: Vec<Spanned<Pipeline>>,
+    /// Report only findings that are not in this baseline. The path is relative to this file.
+    pub(super) baseline: Option<PathBuf>,
+    /// The files of the project that a Spring Cloud Config server serves.
+    pub(super) config_server: Option<ServedDirectory>,
+    /// Report each file or client that could not be checked as an error of the rule `not-checked`.
+    pub(super) fail_on_unchecked: Option<bool>,
+    /// How plain properties files are loaded. A file that no block matches is read alone.
+    pub(super) properties: Vec<Spanned<Properties>>,
+    /// Guarantees and settings that clients must have. Requirements are inherited through `extends`.
+    pub(super) require: Vec<Spanned<Require>>,
+    /// The names, images and variables of services. The first block that matches a file applies.
+    pub(super) service: Vec<NamedService>,
+    /// Whether suppression comments excuse findings. A nested or extending file cannot turn them on again.
+    pub(super) suppression_comments: Option<bool>,
 }
 
 /// Settings for the files that match a glob.
@@ -152,58 +166,10 @@ impl RoleName {
     }
 }
 
-/// A value from `ackward.toml` with its byte range, so that messages can point to it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Spanned<T> {
-    /// The value.
-    pub value: T,
-    start: usize,
-    end: usize,
-}
-
-impl<T> Spanned<T> {
-    /// Returns the value's byte range in the file.
-    pub const fn span(&self) -> Range<usize> {
-        self.start..self.end
-    }
-
-    /// Returns the same range as a [`Span`].
-    pub(crate) const fn source_span(&self) -> Span {
-        Span::new(self.start, self.end)
-    }
-}
-
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for Spanned<T> {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let spanned = toml::Spanned::<T>::deserialize(deserializer)?;
-        let Range { start, end } = spanned.span();
-        Ok(Self { value: spanned.into_inner(), start, end })
-    }
-}
-
-/// Delegates to `T`, because the span is not part of the file format.
-impl<T: JsonSchema> JsonSchema for Spanned<T> {
-    fn inline_schema() -> bool {
-        T::inline_schema()
-    }
-
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        T::schema_name()
-    }
-
-    fn schema_id() -> std::borrow::Cow<'static, str> {
-        T::schema_id()
-    }
-
-    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        T::json_schema(generator)
-    }
-}
-
 impl Config {
     /// Parses an `ackward.toml`. Errors include the line and column, and a suggestion for a misspelled key.
     pub fn parse(source: &Source) -> Result<Self, ProjectError> {
-        read_table(source, false)
+        read_table(source)
     }
 
     /// Returns the JSON schema of `ackward.toml`, for use in editors.
@@ -212,53 +178,17 @@ impl Config {
     }
 }
 
-/// The top-level keys that are parsed separately, because [`Config`] has no fields for them.
-const GATE_KEYS: [&str; 7] = [
-    "baseline",
-    "config-server",
-    "fail-on-unchecked",
-    "properties",
-    "require",
-    "service",
-    "suppression-comments",
-];
-
-/// Deserialises part of an `ackward.toml`: all of it for the type that has the [`GATE_KEYS`] if `gate_keys` is
-/// true, or else the keys that [`Config`] has.
-pub(super) fn read_table<T: DeserializeOwned>(source: &Source, gate_keys: bool) -> Result<T, ProjectError> {
+/// Deserialises an `ackward.toml`, or the keys of it that `T` has.
+pub(super) fn read_table<T: DeserializeOwned>(source: &Source) -> Result<T, ProjectError> {
     let text = std::str::from_utf8(source.bytes()).map_err(|error| {
         ProjectError::at(source, error.valid_up_to(), "invalid UTF-8 in a TOML file".into())
     })?;
 
     // The parser skips a byte order mark, and counts it in its offsets.
-    let read = DeTable::parse(text).and_then(|mut table| {
-        if !gate_keys {
-            remove_gate_keys(table.get_mut());
-        }
-        T::deserialize(toml::Deserializer::from(table))
-    });
-
-    read.map_err(|error| {
+    toml::from_str(text).map_err(|error| {
         let offset = error.span().map_or(0, |span| span.start);
-        let all_keys = format!("`pipeline`, `{}`", GATE_KEYS.join("`, `"));
-        let message = error.message().replace("`pipeline`", &all_keys);
-        let message = message.replace("`broker-set`, `transaction`", "`broker-set`, `transaction`, `id`");
-        ProjectError::at(source, offset, super::error::reword_toml_error(&message))
+        ProjectError::at(source, offset, super::error::reword_toml_error(error.message()))
     })
-}
-
-/// Removes the [`GATE_KEYS`], and the `id` of each pipeline, for which [`Pipeline`] has no field.
-fn remove_gate_keys(table: &mut DeTable<'_>) {
-    for key in GATE_KEYS {
-        table.remove(key);
-    }
-    if let Some(DeValue::Array(pipelines)) = table.get_mut("pipeline").map(toml::Spanned::get_mut) {
-        for pipeline in pipelines.iter_mut() {
-            if let DeValue::Table(keys) = pipeline.get_mut() {
-                keys.remove("id");
-            }
-        }
-    }
 }
 
 #[cfg(test)]

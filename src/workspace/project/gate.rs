@@ -1,8 +1,4 @@
-//! Parses the `ackward.toml` keys that define when a run passes: `[[require]]`, `fail-on-unchecked`,
-//! `suppression-comments` and `baseline`, and the `[[service]]`, `[[properties]]` and `[config-server]` blocks.
-//!
-//! They are read separately because all fields of [`Config`](super::Config) are public, so adding one would
-//! be a breaking change.
+//! Parses and validates the `[[require]]`, `[[service]]` and `[config-server]` blocks of `ackward.toml`.
 
 use std::{
     collections::BTreeMap,
@@ -14,12 +10,7 @@ use std::{
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::{
-    config::{Spanned, read_table},
-    error::ProjectError,
-    nearest,
-    properties::Properties,
-};
+use super::{error::ProjectError, nearest, spanned::Spanned};
 use crate::{
     analysis::rows::Requirement,
     analysis::rule::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint},
@@ -35,37 +26,8 @@ use crate::{
     kafka::{Client, DeliveryGuarantee, KeyId, family::property, is_secret_key},
 };
 
-#[derive(Debug, Default, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case", default)]
-pub(super) struct Gate {
-    /// Report only findings that are not in this baseline. The path is relative to this file.
-    pub(super) baseline: Option<PathBuf>,
-    /// Report each file or client that could not be checked as an error of the rule `not-checked`.
-    pub(super) fail_on_unchecked: Option<bool>,
-    /// Whether suppression comments excuse findings. A nested or extending file cannot turn them on again.
-    pub(super) suppression_comments: Option<bool>,
-    /// Guarantees and settings that clients must have. Requirements are inherited through `extends`.
-    pub(super) require: Vec<Spanned<Require>>,
-    /// The names, images and variables of services. The first block that matches a file applies.
-    pub(super) service: Vec<NamedService>,
-    /// How plain properties files are loaded. A file that no block matches is read alone.
-    pub(super) properties: Vec<Spanned<Properties>>,
-    /// The files of the project that a Spring Cloud Config server serves.
-    pub(super) config_server: Option<ServedDirectory>,
-    #[schemars(skip)]
-    pub(super) pipeline: Vec<PipelineClient>,
-}
-
-/// The key of a `[[pipeline]]` that selects one client.
-#[derive(Debug, Deserialize, JsonSchema)]
-pub(super) struct PipelineClient {
-    /// The id of the only client that the transaction inputs apply to, as in the JSON of `ackward guarantees`. A
-    /// pipeline with an id does not set the roles of its files.
-    pub(super) id: Option<String>,
-}
-
 /// The repository of a Spring Cloud Config server.
-#[derive(Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(super) struct ServedDirectory {
     /// The root of the served files, relative to this file.
@@ -102,7 +64,7 @@ impl ServedDirectory {
 }
 
 /// A service and its files.
-#[derive(Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct NamedService {
     /// The name in the list of clients and in their ids.
@@ -123,6 +85,13 @@ pub(super) struct NamedService {
 }
 
 impl NamedService {
+    pub(super) fn values_files_mut(&mut self) -> impl Iterator<Item = &mut PathBuf> {
+        self.values.iter_mut().flat_map(|files| match files {
+            ValuesFiles::One(path) => std::slice::from_mut(path),
+            ValuesFiles::Stacked(paths) => paths,
+        })
+    }
+
     pub(super) fn validate(
         &self,
         directory: &Path,
@@ -161,44 +130,8 @@ impl NamedService {
     }
 }
 
-impl Gate {
-    /// Returns the paths of the baseline and of the values files.
-    pub(super) fn paths_mut(&mut self) -> impl Iterator<Item = &mut PathBuf> {
-        let values =
-            self.service.iter_mut().flat_map(|service| &mut service.values).flat_map(|files| match files {
-                ValuesFiles::One(path) => std::slice::from_mut(path),
-                ValuesFiles::Stacked(paths) => paths,
-            });
-        values.chain(&mut self.baseline)
-    }
-
-    pub(super) fn parse(source: &Source) -> Result<Self, ProjectError> {
-        read_table(source, true)
-    }
-}
-
-/// Returns the JSON schema of `ackward.toml`, including the keys defined in this module.
-pub(crate) fn config_schema() -> schemars::Schema {
-    let mut schema = super::Config::schema();
-    let gate = schemars::schema_for!(Gate);
-    for section in ["properties", "$defs"] {
-        let added = gate.get(section).and_then(|added| added.as_object()).cloned().unwrap_or_default();
-        if let Some(existing) = schema.get_mut(section).and_then(|existing| existing.as_object_mut()) {
-            existing.extend(added);
-        }
-    }
-
-    let id = schemars::schema_for!(PipelineClient).pointer("/properties/id").cloned();
-    if let Some(id) = id
-        && let Some(pipeline) = schema.pointer_mut("/$defs/Pipeline/properties")
-    {
-        pipeline["id"] = id;
-    }
-    schema
-}
-
 /// Guarantees and settings that clients must have.
-#[derive(Debug, Default, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub(super) struct Require {
     /// Globs of the files whose clients must meet the requirement. The default is every file.
@@ -225,7 +158,7 @@ impl Require {
 }
 
 /// The values files of one environment.
-#[derive(Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(untagged, expecting = "expected a path or a list of paths")]
 enum ValuesFiles {
     One(PathBuf),
@@ -242,7 +175,7 @@ impl ValuesFiles {
 }
 
 /// The allowed values of a setting: one value, a list, or a range.
-#[derive(Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(
     rename = "Values",
     untagged,
@@ -255,7 +188,7 @@ enum RequiredValues {
     Range { min: Option<i64>, max: Option<i64> },
 }
 
-#[derive(Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(untagged)]
 enum Scalar {
     Flag(bool),

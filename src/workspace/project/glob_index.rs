@@ -4,9 +4,11 @@ use std::{cmp::Reverse, collections::HashMap, path::Path};
 
 use aho_corasick::AhoCorasick;
 
-use super::{config::Spanned, globs::anchor_leading_dot};
-use crate::base::sort::{group_by_key, sorted_unique};
-use crate::base::source::slash_path;
+use super::{globs::anchor_leading_dot, spanned::Spanned};
+use crate::base::{
+    sort::{group_by_key, sorted_unique},
+    source::slash_path,
+};
 
 /// The minimum number of blocks to index. With fewer, trying each one is faster.
 const MIN_BLOCKS: usize = 16;

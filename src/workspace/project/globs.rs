@@ -4,7 +4,7 @@ use std::path::Path;
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
-use super::{config::Spanned, error::ProjectError};
+use super::{error::ProjectError, spanned::Spanned};
 use crate::base::source::Source;
 
 /// A set of globs in `.gitignore` syntax, relative to a directory.

@@ -9,13 +9,8 @@ use std::{
 };
 
 use super::{
-    config::{Config, Spanned},
-    error::ProjectError,
-    gate::{Gate, Require},
-    glob_index::GlobIndex,
-    globs::Globs,
-    pipeline::Pipeline,
-    required_version::check_required_version,
+    config::Config, error::ProjectError, gate::NamedService, glob_index::GlobIndex, globs::Globs,
+    pipeline::Pipeline, required_version::check_required_version, spanned::Spanned,
 };
 use crate::{
     analysis::rows::Requirement,
@@ -69,8 +64,6 @@ pub struct Layer {
     /// The requirement of each `[[require]]` block, paired with its compiled `paths` globs.
     pub(super) requirements: Vec<(Globs, Arc<Requirement>)>,
     requirement_index: Option<GlobIndex>,
-    /// The `[[require]]` blocks as they are written, parallel to `requirements`.
-    pub(super) blocks: Vec<Spanned<Require>>,
     /// Whether any `[[require]]` block has `profiles`.
     pub(super) requires_profiles: bool,
     /// The settings that its requirements and saved windows depend on, apart from those that decide guarantees.
@@ -84,10 +77,7 @@ pub struct Layer {
     pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
     pub(crate) properties: Vec<Arc<DeclaredBlock>>,
     config_server: Option<Arc<ConfigServer>>,
-    fail_on_unchecked: Option<bool>,
     pub(super) forbids_comments: bool,
-    /// The `id` of each `[[pipeline]]`, in order.
-    pipeline_ids: Vec<Option<String>>,
     /// The indexes of the pipelines that list each file, by its absolute path.
     pipeline_index: HashMap<PathBuf, Vec<usize>>,
     baseline: Option<PathBuf>,
@@ -209,7 +199,7 @@ impl Project {
     }
 
     pub(crate) fn fails_on_unchecked(&self) -> bool {
-        self.layers.iter().find_map(|layer| layer.fail_on_unchecked).unwrap_or(false)
+        self.layers.iter().find_map(|layer| layer.config.fail_on_unchecked).unwrap_or(false)
     }
 
     /// The absolute path of the configured baseline.
@@ -259,34 +249,37 @@ impl Layer {
         let mut config = Config::parse(&source)?;
         let directory = path.parent().unwrap_or(working_dir).to_owned();
         let exclude = Globs::new(&directory, &config.exclude, &source)?;
-        let mut gate = Gate::parse(&source)?;
 
         let case = DiskCase::default();
         let pipeline_files = config.pipelines.iter_mut().flat_map(|pipeline| pipeline.value.files_mut());
-        for path in pipeline_files.chain(gate.paths_mut()) {
+        let values_files = config.service.iter_mut().flat_map(NamedService::values_files_mut);
+        for path in pipeline_files.chain(values_files).chain(&mut config.baseline) {
             *path = case.respell(file_system, &directory, path);
         }
 
         // Only the first invalid block is reported, so this order decides which error the user sees.
         let mut services = Vec::new();
-        for block in &gate.service {
+        for block in &config.service {
             let paths = Globs::new(&directory, &block.paths, &source)?;
             services.push((paths, Arc::new(block.validate(&directory, &source)?)));
         }
         let mut requirements = Vec::new();
-        for block in &gate.require {
+        for block in &config.require {
             let paths = Globs::new(&directory, &block.value.paths, &source)?;
             requirements.push((paths, block.validate(&source)?));
         }
 
         let mut properties = Vec::new();
-        for block in &gate.properties {
+        for block in &config.properties {
             let repository = repository_root_in(file_system, &directory);
             let root = if repository.parent().is_some() { repository } else { &directory };
             properties.push(block.validate(&source, &directory, root)?);
         }
-        let config_server =
-            gate.config_server.map(|table| table.validate(file_system, path, &source)).transpose()?;
+        let config_server = config
+            .config_server
+            .as_ref()
+            .map(|table| table.validate(file_system, path, &source))
+            .transpose()?;
         let overrides =
             config.overrides.iter().map(|block| Globs::new(&directory, &block.value.paths, &source));
         let overrides = overrides.collect::<Result<_, _>>()?;
@@ -304,18 +297,15 @@ impl Layer {
             services: AssertUnwindSafe(services),
             requirements,
             config_server,
-            fail_on_unchecked: gate.fail_on_unchecked,
-            forbids_comments: gate.suppression_comments == Some(false),
+            forbids_comments: config.suppression_comments == Some(false),
             pipeline_index: index_pipelines(&config.pipelines, &directory),
-            pipeline_ids: gate.pipeline.into_iter().map(|pipeline| pipeline.id).collect(),
-            baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
+            baseline: config.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
             exclude,
             overrides,
             override_index: GlobIndex::new(config.overrides.iter().map(|block| &*block.value.paths)),
-            requirement_index: GlobIndex::new(gate.require.iter().map(|block| block.value.index_terms())),
-            requires_profiles: gate.require.iter().any(|block| !block.value.profiles.is_empty()),
-            requires_services: gate.require.iter().any(|block| !block.value.services.is_empty()),
-            blocks: gate.require,
+            requirement_index: GlobIndex::new(config.require.iter().map(|block| block.value.index_terms())),
+            requires_profiles: config.require.iter().any(|block| !block.value.profiles.is_empty()),
+            requires_services: config.require.iter().any(|block| !block.value.services.is_empty()),
             enclosing: None,
             shown: source.name().into(),
             config,
@@ -324,18 +314,9 @@ impl Layer {
         })
     }
 
-    /// Returns each pipeline, with the id of the one client that it names.
-    pub(crate) fn pipelines(&self) -> impl Iterator<Item = (&Spanned<Pipeline>, Option<&str>)> {
-        self.config.pipelines.iter().zip(self.pipeline_ids.iter().map(Option::as_deref))
-    }
-
-    /// Like [`Self::pipelines`], but only those that list the file at an absolute path.
-    pub(super) fn pipelines_with(
-        &self,
-        file: &Path,
-    ) -> impl Iterator<Item = (&Spanned<Pipeline>, Option<&str>)> + use<'_> {
-        let indexes = self.pipeline_index.get(file).into_iter().flatten();
-        indexes.map(|index| (&self.config.pipelines[*index], self.pipeline_ids[*index].as_deref()))
+    /// Returns the pipelines that list the file at an absolute path.
+    pub(super) fn pipelines_with(&self, file: &Path) -> impl Iterator<Item = &Spanned<Pipeline>> + use<'_> {
+        self.pipeline_index.get(file).into_iter().flatten().map(|index| &self.config.pipelines[*index])
     }
 
     /// Returns the indexes of the `[[override]]` blocks that match `file`, in order.

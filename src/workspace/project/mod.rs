@@ -19,21 +19,23 @@ mod required_version;
 mod requirements;
 pub mod selection;
 pub mod settings;
+mod spanned;
 #[cfg(feature = "system")]
 pub(crate) mod spelling;
 pub(crate) mod unmatched;
 mod weakening;
 
-pub use config::{Config, FILE_NAME, FailOn, Spanned};
+pub use config::{Config, FILE_NAME, FailOn};
 #[cfg(feature = "system")]
 pub(crate) use declarations::{Declaration, DeclarationKind};
 pub use discover::{Layer, Project, Projects};
 pub use error::ProjectError;
-pub(crate) use gate::{config_schema, parse_guarantee};
+pub(crate) use gate::parse_guarantee;
 pub(crate) use globs::anchor_leading_dot;
 pub use pipeline::Pipeline;
 #[cfg(feature = "system")]
 pub(crate) use release::ReleaseOverride;
 pub use selection::Selection;
 pub use settings::{SettingSource, Settings, Sourced};
+pub use spanned::Spanned;
 pub(crate) use weakening::GovernedFile;

@@ -5,14 +5,14 @@ use std::{cmp::Reverse, path::Path, sync::Arc};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::{config::Spanned, error::ProjectError};
+use super::{error::ProjectError, spanned::Spanned};
 use crate::{
     base::source::Source,
     input::declared::{DeclaredBlock, Pattern},
 };
 
 /// The properties files that clients load, and the prefixes of their keys.
-#[derive(Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Properties {
     /// The paths in the order of loading, relative to this file. Later files win. A path may have `{service}`, `{env}`
@@ -25,7 +25,7 @@ pub(super) struct Properties {
 }
 
 /// The prefixes of one client.
-#[derive(Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(untagged, expecting = "expected a prefix or a list of prefixes")]
 enum Prefixes {
     One(String),

@@ -6,9 +6,10 @@ use std::{
 };
 
 use super::{
-    config::{Override, Spanned},
+    config::Override,
     layers::{Layer, Project},
     settings::{SettingSource, Settings, Sourced},
+    spanned::Spanned,
 };
 
 /// An `[[override]]` that names a release, identified by its text so that it can be found in another revision.
@@ -77,9 +78,9 @@ impl Layer {
         if let Some((_, client)) = self.release_override(file, working_dir) {
             return Some(Sourced::from_layer(client.value.clone(), client, self));
         }
-        let named = self.pipelines_with(file).filter_map(|(pipeline, _)| {
-            Some(Sourced::from_layer(pipeline.value.client.clone()?, pipeline, self))
-        });
+        let named = self
+            .pipelines_with(file)
+            .filter_map(|pipeline| Some(Sourced::from_layer(pipeline.value.client.clone()?, pipeline, self)));
         named.last()
     }
 

@@ -2,10 +2,7 @@
 
 use serde::Deserialize;
 
-use super::{
-    config::{Spanned, read_table},
-    error::ProjectError,
-};
+use super::{config::read_table, error::ProjectError, spanned::Spanned};
 use crate::base::source::Source;
 
 #[derive(Deserialize)]
@@ -16,7 +13,7 @@ struct VersionKey {
 
 /// Returns an error if this version of ackward does not satisfy the file's `required-version`.
 pub(super) fn check_required_version(source: &Source) -> Result<(), ProjectError> {
-    let Some(required) = read_table::<VersionKey>(source, true)?.required_version else { return Ok(()) };
+    let Some(required) = read_table::<VersionKey>(source)?.required_version else { return Ok(()) };
     let error = |message| ProjectError::at(source, required.span().start, message);
 
     let range = semver::VersionReq::parse(&required.value)

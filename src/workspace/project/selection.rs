@@ -3,11 +3,7 @@
 use std::collections::HashSet;
 
 use super::{
-    config::{Config, Spanned},
-    error::ProjectError,
-    layers::Layer,
-    nearest,
-    settings::Settings,
+    config::Config, error::ProjectError, layers::Layer, nearest, settings::Settings, spanned::Spanned,
 };
 use crate::{
     analysis::finding::{Finding, Severity},

@@ -3,9 +3,10 @@
 use std::{collections::BTreeMap, fmt, path::Path, sync::Arc};
 
 use super::{
-    config::{FailOn, Spanned},
+    config::FailOn,
     layers::{Layer, Project},
     pipeline::Pipeline,
+    spanned::Spanned,
 };
 use crate::{analysis::finding::Severity, base::source::normalize_path, kafka::Role};
 
@@ -122,8 +123,8 @@ impl Project {
         let mut settings = self.settings_with_release(Some(&file));
         for layer in self.layers.iter().rev() {
             settings.apply_layer(layer);
-            for (pipeline, id) in layer.pipelines_with(&file) {
-                settings.apply_pipeline(pipeline, id.is_none(), &file, layer);
+            for pipeline in layer.pipelines_with(&file) {
+                settings.apply_pipeline(pipeline, pipeline.value.id.is_none(), &file, layer);
             }
 
             for block in layer.overrides_for(&file, &self.here) {

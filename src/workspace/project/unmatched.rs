@@ -5,7 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{config::Spanned, globs::Globs, layers::Layer, nearest::closest_name};
+use super::{globs::Globs, layers::Layer, nearest::closest_name, spanned::Spanned};
 use crate::{
     base::{
         source::{Source, Span, escaped},
@@ -41,7 +41,8 @@ impl Layer {
     /// Returns the locations of the paths, services and profiles that select clients.
     pub(crate) fn selector_spans(&self) -> Vec<Span> {
         let required = self
-            .blocks
+            .config
+            .require
             .iter()
             .flat_map(|block| [&block.value.paths, &block.value.services, &block.value.profiles]);
         required
@@ -53,7 +54,7 @@ impl Layer {
 
     /// Returns a warning for each required profile that `--profile` leaves out.
     pub(crate) fn skipped_profiles(&self, chosen: &[String]) -> impl Iterator<Item = String> {
-        let required = self.blocks.iter().flat_map(|block| &block.value.profiles);
+        let required = self.config.require.iter().flat_map(|block| &block.value.profiles);
         let mut seen = BTreeSet::new();
         required.filter(move |name| !chosen.contains(&name.value) && seen.insert(name.value.clone())).map(
             |name| {
@@ -88,7 +89,7 @@ impl Layer {
         is_complete: bool,
         working_dir: &Path,
     ) -> Vec<Unmatched<'_>> {
-        let mut selected = vec![(Vec::new(), BTreeSet::new()); self.blocks.len()];
+        let mut selected = vec![(Vec::new(), BTreeSet::new()); self.config.require.len()];
         for (file, service) in &candidates.clients {
             for block in self.requirement_candidates(file, Some(service.full)) {
                 let (paths, requirement) = &self.requirements[block];
@@ -104,7 +105,7 @@ impl Layer {
 
         let mut unmatched = Vec::new();
         for ((block, (paths, requirement)), (files, services)) in
-            self.blocks.iter().zip(&self.requirements).zip(selected)
+            self.config.require.iter().zip(&self.requirements).zip(selected)
         {
             let mut report =
                 |at, message| unmatched.push(Unmatched { at, message, affects_requirement: true });

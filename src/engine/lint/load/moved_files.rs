@@ -177,7 +177,7 @@ pub(crate) fn verify_pipeline_files(request: &FileRequest) -> Result<(), Error> 
         // A file that is extended from another directory may describe files that this checkout never has.
         let layers = project.layers.iter().filter(|layer| layer.folder == *directory);
         for layer in layers.filter(|layer| seen_layers.insert(Arc::clone(&layer.shown))) {
-            for (declared, _) in layer.pipelines() {
+            for declared in layer.config.pipelines.iter() {
                 let pipeline = &declared.value;
                 let Some(cause) = MissingFile::error(pipeline, &pipeline.name, directory, lookup) else {
                     continue;
@@ -198,7 +198,7 @@ fn is_available(task: &Task, lookup: &Lookup) -> bool {
     let path = task.input.path(&lookup.here);
     !lookup.is_excluded_or_test(&path)
         && task.applied.project.enclosing_layers().all(|(_, layer)| {
-            let mut writers = layer.pipelines().flat_map(|(pipeline, _)| pipeline.value.writers());
+            let mut writers = layer.config.pipelines.iter().flat_map(|pipeline| pipeline.value.writers());
             writers.all(|(_, writer)| normalize_path(layer.folder.join(writer)) != path)
         })
 }

@@ -61,6 +61,9 @@ pub struct Pipeline {
     pub broker_set: BTreeMap<String, BrokerSettingValue>,
     /// The inputs for calculating the transaction timeout
     pub transaction: Option<Transaction>,
+    /// The id of the only client that the transaction inputs apply to, as in the JSON of `ackward guarantees`. A
+    /// pipeline with an id does not set the roles of its files.
+    pub id: Option<String>,
 }
 
 /// The inputs of `ackward txn-window`, under the names of its flags.

@@ -60,12 +60,12 @@ pub(super) fn weakenings(before: (&Project, &Path), now: (&Project, &Path)) -> V
 fn saved_for<'a>((project, file): (&'a Project, &Path)) -> Vec<Saved<'a>> {
     let mut saved = Vec::new();
     for (_, layer) in project.enclosing_layers() {
-        for (pipeline, id) in layer.pipelines_with(file) {
-            let Pipeline { name, transaction, .. } = &pipeline.value;
+        for pipeline in layer.pipelines_with(file) {
+            let Pipeline { name, transaction, id, .. } = &pipeline.value;
             let is_writer =
                 pipeline.value.writers().any(|(_, path)| normalize_path(layer.folder.join(path)) == file);
             if is_writer && let Some(inputs) = transaction {
-                saved.push(Saved { name, id, inputs });
+                saved.push(Saved { name, id: id.as_deref(), inputs });
             }
         }
     }
