@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     base::version::Version,
-    input::document::{ClientKind, Document, Entry},
+    input::document::{ClientKind, Container, Document, Entry},
     kafka::{BrokerSetting, Default, Type, Value},
 };
 
@@ -20,6 +20,8 @@ pub struct BrokerFacts {
     pub version: Option<Version>,
     /// Whether `settings` comes from a complete broker file, so that any other setting has its default.
     pub whole_file: bool,
+    /// The number of brokers. It is only recorded if their transaction log has the default replication factor.
+    pub count: Option<usize>,
 }
 
 /// The value of one broker setting, with its source.
@@ -33,13 +35,10 @@ pub struct Fact {
 
 pub(super) const LOG_REPLICAS: &str = "transaction.state.log.replication.factor";
 
-/// The name of the pseudo-setting that stores the number of brokers. Adding a field to `BrokerFacts` would
-/// break the API.
-const BROKER_COUNT: &str = "(number of brokers)";
-
 impl BrokerFacts {
     /// The empty set of facts, for unknown brokers.
-    pub const NONE: &'static Self = &Self { settings: BTreeMap::new(), version: None, whole_file: false };
+    pub const NONE: &'static Self =
+        &Self { settings: BTreeMap::new(), version: None, whole_file: false, count: None };
 
     /// Reads broker settings from a broker's configuration file, a file that embeds one, or the output of
     /// `kafka-configs.sh --describe`.
@@ -61,7 +60,9 @@ impl BrokerFacts {
     pub fn from_brokers<'a>(brokers: impl Iterator<Item = &'a Document>) -> Self {
         let mut facts = Self::default();
         let mut differing = BTreeSet::new();
+        let mut counts = BTreeSet::new();
         for document in brokers {
+            counts.extend(container_with_default_log(document).map(|container| container.nodes));
             facts.version =
                 document.release().and_then(|declared| declared.releases.newest()).or(facts.version);
             for (name, fact) in settings_per_broker(document).into_iter().flatten() {
@@ -73,6 +74,9 @@ impl BrokerFacts {
         }
 
         facts.settings.retain(|name, _| !differing.contains(name));
+        if counts.len() == 1 {
+            facts.count = counts.pop_first();
+        }
         facts
     }
 
@@ -99,12 +103,6 @@ impl BrokerFacts {
         Some(facts)
     }
 
-    /// Returns the number of brokers. It is recorded only if the transaction log uses the default replication
-    /// factor.
-    pub(super) fn recorded_broker_count(&self) -> Option<i64> {
-        self.settings.get(BROKER_COUNT)?.value.parse().ok()
-    }
-
     /// Returns the value of a broker setting, if it is known.
     pub fn value<'a>(&'a self, name: &str) -> Option<Value<'a>> {
         if let Some(fact) = self.settings.get(name) {
@@ -127,7 +125,7 @@ impl BrokerFacts {
 /// Returns the settings of each broker in a file. There is one broker, unless `kafka-configs.sh` headings
 /// separate several.
 fn settings_per_broker(document: &Document) -> Vec<BTreeMap<String, Fact>> {
-    let mut brokers = vec![transaction_log_defaults(document).unwrap_or_default()];
+    let mut brokers = vec![BTreeMap::from_iter(default_log_replicas(document))];
     for entry in document.entries() {
         if is_heading(entry) {
             brokers.push(BTreeMap::new());
@@ -140,17 +138,18 @@ fn settings_per_broker(document: &Document) -> Vec<BTreeMap<String, Fact>> {
     brokers
 }
 
-/// Returns the default transaction log replication factor and the broker count, if the broker's container is
-/// known not to override that default.
-fn transaction_log_defaults(broker: &Document) -> Option<BTreeMap<String, Fact>> {
+/// Returns a broker's container, if that is known to keep the default replication factor of the transaction log.
+fn container_with_default_log(broker: &Document) -> Option<&Container> {
     let may_be_set = broker.last(LOG_REPLICAS).is_some()
         || broker.has_external_settings()
         || broker.client().is_some_and(|client| client.may_override(LOG_REPLICAS));
-    let container = broker.container().filter(|container| container.is_whole && !may_be_set)?;
-    let fact =
-        |name: &str, value| (name.to_owned(), Fact { value, origin: broker.source().name().to_owned() });
-    let replicas = broker_default(LOG_REPLICAS, Version::NEWEST)?;
-    Some([fact(LOG_REPLICAS, replicas.to_string()), fact(BROKER_COUNT, container.nodes.to_string())].into())
+    broker.container().filter(|container| container.is_whole && !may_be_set)
+}
+
+fn default_log_replicas(broker: &Document) -> Option<(String, Fact)> {
+    container_with_default_log(broker)?;
+    let value = broker_default(LOG_REPLICAS, Version::NEWEST)?.to_string();
+    Some((LOG_REPLICAS.into(), Fact { value, origin: broker.source().name().into() }))
 }
 
 /// Whether an entry is a heading such as `All configs for broker 1 are:`, which the properties parser splits

@@ -100,7 +100,7 @@ pub(super) fn check_transaction_log(cx: &mut FileContext<'_>) {
     let facts = &cx.options.facts;
     let Some(replicas) = facts.value(LOG_REPLICAS).and_then(|value| value.as_number()) else { return };
     let Some(entry) = entry_enabling_transactions(document, cx.file.role) else { return };
-    let brokers = facts.recorded_broker_count().unwrap_or(0);
+    let brokers = facts.count.and_then(|count| i64::try_from(count).ok()).unwrap_or(0);
     let min_isr = facts.value(LOG_MIN_ISR).and_then(|value| value.as_number()).unwrap_or(0);
     // If a broker in the same file sets the replication factor, that line has its own finding.
     let (variant, limit) = if (1..replicas).contains(&brokers) {

@@ -1,17 +1,16 @@
 use super::{CaseOptions, Sizing};
-use crate::analysis::finding::Severity;
-use crate::base::version::Version;
-use crate::engine::{
-    lint::NoNotices,
-    window::{answer_for, brokers},
+use crate::{
+    analysis::finding::Severity,
+    base::version::Version,
+    engine::{
+        lint::NoNotices,
+        window::{answer_for, brokers},
+    },
+    txn_window::{
+        answer::Answer, driver::Driver, inputs::InputName, millis::Millis, request::Request, sources::Origin,
+    },
+    workspace::project::pipeline::{Pipeline, Transaction},
 };
-use crate::txn_window::answer::Answer;
-use crate::txn_window::driver::Driver;
-use crate::txn_window::inputs::InputName;
-use crate::txn_window::millis::Millis;
-use crate::txn_window::request::Request;
-use crate::txn_window::sources::Origin;
-use crate::workspace::project::pipeline::{Pipeline, Transaction};
 
 /// Builds the request for one release from pairs of role and file contents.
 fn build_request(client: &str, files: &[(&str, &str)], driver: Option<Driver>) -> Request {
@@ -199,6 +198,7 @@ fn broker_limits_come_from_settings_or_release_defaults() {
         let fact =
             |value: &str| crate::analysis::rule::Fact { value: value.to_owned(), origin: "b:1".to_owned() };
         let facts = crate::analysis::rule::BrokerFacts {
+            count: None,
             settings: settings.iter().map(|(key, value)| ((*key).to_owned(), fact(value))).collect(),
             version: Version::parse(release),
             whole_file: false,
