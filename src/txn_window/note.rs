@@ -1,6 +1,6 @@
 //! Notes that accompany the solver's result: findings in the input files, and warnings about input values.
 
-use super::{inputs::InputName, millis::SERIES_WITHOUT_UNIT};
+use super::inputs::InputName;
 use crate::{analysis::finding::Severity, base::rule_id};
 
 /// A diagnostic message that accompanies the solver's result.
@@ -20,6 +20,10 @@ pub struct Note {
     pub place: Option<(String, Option<usize>)>,
     /// The input that the note refers to. The note no longer applies if that input's value is replaced.
     pub about: Option<InputName>,
+    /// Whether the note warns that a unit was assumed, so that the result may be wrong by a factor of 1,000.
+    pub(crate) is_unit_warning: bool,
+    /// Whether each line of the help is a setting to paste.
+    pub(crate) lists_settings: bool,
 }
 
 impl Note {
@@ -33,6 +37,8 @@ impl Note {
             help: None,
             place: None,
             about: None,
+            is_unit_warning: false,
+            lists_settings: false,
         }
     }
 
@@ -60,12 +66,6 @@ impl Note {
         Self { about: Some(input), ..self }
     }
 
-    /// Whether the note warns that a unit was assumed, so that the result may be wrong by a factor of 1,000.
-    /// A `Note` cannot gain a field, so the warning is known by its constant.
-    pub(crate) fn is_unit_warning(&self) -> bool {
-        self.rule.is_none() && self.message.contains(SERIES_WITHOUT_UNIT)
-    }
-
     /// Returns the help to show next to the advice. The rules about the broker's maximum suggest a timeout without
     /// knowing the window, so theirs is shown without that value.
     pub(crate) fn help_without_timeout(&self) -> Option<&str> {
@@ -80,10 +80,9 @@ impl Note {
         }
     }
 
-    /// Returns the lines of a help that lists settings to paste. A final line break marks such a help, because a new
-    /// field would break the programs that build a `Note`.
+    /// Returns the lines of a help that lists settings to paste.
     pub(crate) fn listed_help(&self) -> Option<std::str::Lines<'_>> {
-        self.help.as_deref().filter(|help| self.rule.is_none() && help.ends_with('\n')).map(str::lines)
+        if self.lists_settings { self.help.as_deref().map(str::lines) } else { None }
     }
 
     /// Formats the location, the message and the help as one line. Each line of a list of settings stays a line of its own.
@@ -104,31 +103,5 @@ impl Note {
             None => String::new(),
         };
         format!("{location}{}", self.message)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn as_finding(note: Note) -> Note {
-        Note { rule: Some(rule_id::VALUE_NOT_A_NUMBER), ..note }
-    }
-
-    #[test]
-    fn a_finding_that_mentions_a_missing_unit_is_not_a_unit_warning() {
-        let note = Note::warning(SERIES_WITHOUT_UNIT);
-
-        assert!(note.is_unit_warning());
-        assert!(!as_finding(note).is_unit_warning());
-    }
-
-    #[test]
-    fn the_help_of_a_finding_is_never_shown_as_lines_to_paste() {
-        let note =
-            Note { help: Some("max.block.ms=90000\n".into()), ..Note::warning("the pause is too long") };
-
-        assert_eq!(note.listed_help().unwrap().collect::<Vec<_>>(), ["max.block.ms=90000"]);
-        assert!(as_finding(note).listed_help().is_none());
     }
 }

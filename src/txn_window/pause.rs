@@ -190,7 +190,11 @@ impl PauseLimits {
             .chain(self.caveats.clone())
             .chain(self.remarks.clone())
             .chain(shorter);
-        Note { help: Some(lines.map(|line| line + "\n").collect()), ..Note::warning(message) }
+        Note {
+            help: Some(lines.map(|line| line + "\n").collect()),
+            lists_settings: true,
+            ..Note::warning(message)
+        }
     }
 }
 

@@ -240,9 +240,12 @@ impl LatencyFile {
         let origin = Origin::Measured(format!("{} of {count} in {path}", percentile.name()));
         request.sources.offer_time(InputName::CommitLatency, latencies.at(*percentile), origin);
         request.sample = Some(sample.clone());
-        request
-            .notes
-            .extend(measurements.warnings.iter().map(|text| Note::warning(format!("{path}: {text}"))));
+        request.notes.extend(
+            measurements
+                .warnings
+                .iter()
+                .map(|note| Note { message: format!("{path}: {}", note.message), ..note.clone() }),
+        );
         request.driver = request.driver.or(measurements.driver);
 
         for (input, value, label) in [

@@ -90,7 +90,7 @@ impl Query {
         request.notes.retain(|note| Some(note) != offset_note.as_ref() && !is_in_file(note));
         if next.is_none() {
             request.unread.retain(|(name, _)| *name != input);
-            request.notes.retain(|note| note.about != Some(input) || note.is_unit_warning());
+            request.notes.retain(|note| note.about != Some(input) || note.is_unit_warning);
         }
 
         values::add_paired_consumer(request, next.as_ref());

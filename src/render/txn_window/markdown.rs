@@ -66,7 +66,7 @@ fn write_header(answer: &Answer, rows: &[SummaryRow], out: &mut dyn Write) -> io
 
 /// Writes any warnings about assumed units, followed by the summary table.
 pub(super) fn write_summary(notes: &[Note], rows: &[SummaryRow], out: &mut dyn Write) -> io::Result<()> {
-    for note in notes.iter().filter(|note| note.is_unit_warning()) {
+    for note in notes.iter().filter(|note| note.is_unit_warning) {
         writeln!(out, "**Warning:** {}\n", escape_markdown(&note.line()))?;
     }
     let cells = |row: &SummaryRow| {
@@ -275,7 +275,7 @@ fn write_assumptions(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 
 /// Writes the notes as a list, except for unit warnings, which appear above the summary.
 pub(super) fn write_notes(notes: &[Note], out: &mut dyn Write) -> io::Result<()> {
-    for note in notes.iter().filter(|note| !note.is_unit_warning()) {
+    for note in notes.iter().filter(|note| !note.is_unit_warning) {
         let lines: Vec<_> = note.lines_with_help().iter().map(|line| escape_markdown(line)).collect();
         writeln!(out, "- {}", lines.join("\n  - "))?;
     }

@@ -9,15 +9,19 @@ use super::{
     summary::{self, SummaryRow},
     table,
 };
-use crate::analysis::finding::Severity;
-use crate::render::{TextStyle, check::severity_style, escaped};
-use crate::txn_window::advice::{Advice, Solution};
-use crate::txn_window::answer::Answer;
-use crate::txn_window::inputs::InputName;
-use crate::txn_window::latencies::Percentile;
-use crate::txn_window::millis::group_thousands;
-use crate::txn_window::note::Note;
-use crate::txn_window::sources::{Candidate, Origin};
+use crate::{
+    analysis::finding::Severity,
+    render::{TextStyle, check::severity_style, escaped},
+    txn_window::{
+        advice::{Advice, Solution},
+        answer::Answer,
+        inputs::InputName,
+        latencies::Percentile,
+        millis::group_thousands,
+        note::Note,
+        sources::{Candidate, Origin},
+    },
+};
 
 /// The separator between the titles of a merged window. Text output gives each title a line.
 pub(super) const TITLE_SEPARATOR: &str = "; also ";
@@ -78,7 +82,7 @@ pub(crate) fn write(
     if verbose {
         writeln!(page.out)?;
         page.fill(MARGIN, MARGIN, &answer.explain_pause(), Style::new().dimmed())?;
-    } else if !answer.notes.iter().all(Note::is_unit_warning) {
+    } else if !answer.notes.iter().all(|note| note.is_unit_warning) {
         writeln!(page.out)?;
     }
     page.write_other_notes(&answer.notes)
@@ -328,12 +332,12 @@ impl<'a> Page<'a> {
     }
 
     pub(super) fn write_unit_warnings(&mut self, notes: &[Note]) -> io::Result<()> {
-        self.write_notes(notes.iter().filter(|note| note.is_unit_warning()))
+        self.write_notes(notes.iter().filter(|note| note.is_unit_warning))
     }
 
     /// Writes all notes except unit warnings, which appear above the summary.
     pub(super) fn write_other_notes(&mut self, notes: &[Note]) -> io::Result<()> {
-        self.write_notes(notes.iter().filter(|note| !note.is_unit_warning()))
+        self.write_notes(notes.iter().filter(|note| !note.is_unit_warning))
     }
 
     /// Writes a label and its setting. A wrapped setting could not be pasted, so a long one gets a row of its own.

@@ -10,6 +10,7 @@ use crate::txn_window::{
     driver::Driver,
     latencies::{Latencies, LatencyError},
     millis::Millis,
+    note::Note,
 };
 
 const COMPLETED: &str = "Completed checkpoint ";
@@ -116,7 +117,9 @@ pub(super) fn read_log(text: &str) -> Result<Measurements, LatencyError> {
 
     let mut measured = build_measurements(durations, &intervals, &restarts)?;
     if text.contains(" to RESTARTING") && measured.longest_restart.is_none() {
-        measured.warnings.push("the job restarted, but the log does not show how long that took");
+        measured
+            .warnings
+            .push(Note::warning("the job restarted, but the log does not show how long that took"));
     }
     Ok(measured)
 }

@@ -38,7 +38,16 @@ fn only_five_or_more_rising_values_get_a_warning_about_a_running_total() {
         [("1 2 2 4 5", true), ("1 2 3 4", false), ("1 3 2 4 5", false), ("3 3 3 3 3", false)]
     {
         let measured = read(&format!("commit_ms\n{}", values.replace(' ', "\n")));
-        assert_eq!(measured.warnings.concat().contains("running total"), warns, "{values}");
+        assert_eq!(
+            measured
+                .warnings
+                .iter()
+                .map(|note| note.message.as_str())
+                .collect::<String>()
+                .contains("running total"),
+            warns,
+            "{values}"
+        );
     }
 }
 
@@ -131,7 +140,15 @@ fn only_a_restart_whose_end_is_not_in_the_log_gets_a_warning() {
     for (lines, warning) in
         [(1, ""), (2, "the job restarted, but the log does not show how long that took"), (3, "")]
     {
-        assert_eq!(read(&log(&messages[..lines])).warnings.concat(), warning, "{lines}");
+        assert_eq!(
+            read(&log(&messages[..lines]))
+                .warnings
+                .iter()
+                .map(|note| note.message.as_str())
+                .collect::<String>(),
+            warning,
+            "{lines}"
+        );
     }
 }
 

@@ -1,12 +1,10 @@
 //! The solver inputs that a measurements file can supply.
 
-use crate::{
-    txn_window::millis::SERIES_WITHOUT_UNIT,
-    txn_window::{
-        driver::Driver,
-        latencies::{Latencies, LatencyError, Series},
-        millis::Millis,
-    },
+use crate::txn_window::{
+    driver::Driver,
+    latencies::{Latencies, LatencyError, Series},
+    millis::{Millis, SERIES_WITHOUT_UNIT},
+    note::Note,
 };
 
 /// Measured commit latencies, plus the commit interval and restart time if the file records them.
@@ -17,7 +15,7 @@ pub(crate) struct Measurements {
     pub(crate) longest_restart: Option<Millis>,
     /// The application type implied by the file's format.
     pub(crate) driver: Option<Driver>,
-    pub(crate) warnings: Vec<&'static str>,
+    pub(crate) warnings: Vec<Note>,
 }
 
 impl Measurements {
@@ -26,10 +24,10 @@ impl Measurements {
 
         let mut warnings = Vec::new();
         if series.iter().any(|series| series.lacks_unit) {
-            warnings.push(SERIES_WITHOUT_UNIT);
+            warnings.push(Note { is_unit_warning: true, ..Note::warning(SERIES_WITHOUT_UNIT) });
         }
         if series.iter().any(Series::is_increasing) {
-            warnings.push("the values only rise; make sure that they are not a running total");
+            warnings.push(Note::warning("the values only rise; make sure that they are not a running total"));
         }
 
         Ok(Self {
