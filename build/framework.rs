@@ -128,9 +128,14 @@ fn supplied_setting_expr(releases: &Releases, row: &[String], templates: &[&str]
         Some(index) => format!("ValueSpec::Template({index})"),
         None => format!("ValueSpec::Plain({value:?})"),
     };
+    // The table names the source of a default as in `Streams default`.
+    let because = match reason.strip_suffix(" default").filter(|source| !source.contains(' ')) {
+        Some(source) => format!("Because::Default(FrameworkDefault::{source})"),
+        None => format!("Because::Other({reason:?})"),
+    };
     format!(
         "SettingSpec {{ when: {}, precedence: Precedence::{}, key: {key:?}, value: {value}, releases: {}, because: \
-         {reason:?} }},",
+         {because} }},",
         conditions_expr(when),
         camel_case(precedence),
         version_set_expr(releases, from, to),

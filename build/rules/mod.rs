@@ -124,7 +124,7 @@ fn list_directory(directory: &Path) -> impl Iterator<Item = PathBuf> + use<> {
 }
 
 /// Generates `NAMES`, the table of known keys that no client accepts, each with its owner and any suggested
-/// replacement. `NOTES` has the optional fourth column, because the public rows of `NAMES` cannot gain a field.
+/// replacement. `NOTES` has the optional fourth column, also for the names that `NAMES` leaves out.
 fn generate_foreign_names(path: &Path) -> String {
     let text = vocabulary::read_tracked_file(path);
     let mut rows: Vec<Vec<&str>> = text.lines().skip(1).map(|row| row.split('\t').collect()).collect();

@@ -7,7 +7,7 @@ use std::{
 
 use crate::base::version::VersionSet;
 
-/// Keeps a text for the rest of the run, for the public types that hold a `&'static str`. Each distinct text is kept
+/// Keeps a text for the rest of the run, for the types that hold a `&'static str`. Each distinct text is kept
 /// once, so the caller must have only a few.
 pub(crate) fn intern(text: String) -> &'static str {
     static TEXTS: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());

@@ -198,10 +198,8 @@ impl<'a> MicronautBinder<'a> {
             _ => "kafka".into(),
         };
 
-        let mut settings = framework_defaults(
-            &[("bootstrap.servers", "localhost:9092")],
-            FrameworkDefault::Micronaut.reason(),
-        );
+        let mut settings =
+            framework_defaults(&[("bootstrap.servers", "localhost:9092")], FrameworkDefault::Micronaut);
         if role == ClientKind::Consumer {
             settings.push(LayerSetting::from_framework(
                 "group.id",

@@ -31,6 +31,10 @@ pub(crate) struct Shortfall {
     pub(crate) is_set: bool,
     /// Whether the cause is a caveat, so that the value of `key` does not explain the finding.
     pub(crate) has_caveat: bool,
+    /// Whether a requirement is only unproved because the client fails to start.
+    pub(crate) fails_to_start: bool,
+    /// Whether the help is to pass `--render`.
+    pub(crate) needs_rendering: bool,
     /// Whether the client is known to fall short.
     pub(crate) is_certain: bool,
     /// The clients that fall short of the requirement.

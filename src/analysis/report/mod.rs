@@ -37,7 +37,7 @@ use crate::{
         source::{Position, Source, Span},
         version::{Version, VersionSet},
     },
-    input::document::{Document, Gap},
+    input::document::{Document, Gap, GapKind},
     kafka::Role,
     model::classify::Classification,
 };
@@ -76,49 +76,38 @@ pub struct NotChecked {
     /// The path of the file, in the same form as in findings.
     pub path: String,
     /// The category of the reason for skipping the settings, as named in JSON output.
-    pub kind: &'static str,
+    pub kind: GapKind,
     /// A human-readable name for `kind`.
     pub title: &'static str,
     /// The reason why the settings were not checked.
     pub because: String,
+    /// The line of the settings, which `because` ends with. `None` for a whole file.
+    pub line: Option<usize>,
+    /// Whether `--render` would check them.
+    pub(crate) needs_rendering: bool,
 }
 
 impl NotChecked {
-    /// The `kind` of a file whose client release is older than the oldest supported one.
-    pub(crate) const OLD_CLIENT: &str = "old-client";
-    const BEFORE_LINE: &str = " (line ";
-
     pub(crate) fn new(path: &str, gap: Gap) -> Self {
-        Self { path: path.into(), kind: gap.kind, title: gap.title, because: gap.reason }
+        let Gap { kind, title, reason, needs_rendering, .. } = gap;
+        Self { path: path.into(), kind, title, because: reason, line: None, needs_rendering }
     }
 
-    /// Whether `--render` would check this. Adding a field for it would break the public API, so the readers end
-    /// such a reason with a shared constant.
-    pub(crate) fn needs_rendering(&self) -> bool {
-        self.because.contains(Gap::RENDER_HINT)
-    }
-
-    /// Creates the entry for a gap on a line, which [`Self::line`] returns again.
-    pub(crate) fn on_line(path: &str, mut gap: Gap, line: usize) -> Self {
-        gap.reason = format!("{}{}{line})", gap.reason, Self::BEFORE_LINE);
-        Self::new(path, gap)
-    }
-
-    /// Parses the line number from the end of `because`. Adding a field for it would break the public API.
-    pub(crate) fn line(&self) -> Option<usize> {
-        self.because.strip_suffix(')')?.rsplit_once(Self::BEFORE_LINE)?.1.parse().ok()
+    pub(crate) fn on_line(path: &str, gap: Gap, line: usize) -> Self {
+        let whole = Self::new(path, gap);
+        Self { because: format!("{} (line {line})", whole.because), line: Some(line), ..whole }
     }
 
     /// Formats a note that explains which settings were not checked and why.
     pub(crate) fn describe(&self) -> String {
-        let Self { path, kind, title, because } = self;
-        let hint = if *kind == Self::OLD_CLIENT { "; use --client to check another release" } else { "" };
+        let Self { path, kind, title, because, .. } = self;
+        let hint = if *kind == GapKind::OLD_CLIENT { "; use --client to check another release" } else { "" };
         format!("{path} has settings that were not checked ({title}): {because}{hint}")
     }
 
     /// Whether a size or count limit was exceeded, which makes the run incomplete.
     pub fn is_limit(&self) -> bool {
-        self.kind == Gap::LIMIT
+        self.kind == GapKind::LIMIT
     }
 }
 

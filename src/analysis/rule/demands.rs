@@ -1,6 +1,10 @@
 //! The names of the guarantees and settings that a requirement can demand.
 
-use super::{definition::Argument, message::Details, required_value::PROCESSING_GUARANTEE};
+use super::{
+    definition::{Argument, Variant},
+    message::Details,
+    required_value::PROCESSING_GUARANTEE,
+};
 use crate::{
     analysis::finding::{Shortfall, UnmetRequirement},
     kafka::{DeliveryGuarantee, KeyId},
@@ -14,7 +18,8 @@ impl Shortfall {
                 .map(|argument| details.argument(argument).unwrap_or_default().to_owned());
         let has_remedy = details.argument(Argument::Meant).is_some();
         let unmet = UnmetRequirement { origin, demands, condition, client, cause, has_remedy };
-        Self { requirement: Some(unmet), ..Self::default() }
+        let needs_rendering = matches!(details.variant, Some(Variant::Unrendered | Variant::UnreadTemplate));
+        Self { needs_rendering, requirement: Some(unmet), ..Self::default() }
     }
 }
 

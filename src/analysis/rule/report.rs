@@ -14,12 +14,9 @@ use super::{
 use crate::{
     analysis::finding::{Clause, InnerClient, Outcome, Related, Severity},
     base::{source::Span, text::join_and, version::VersionSet},
-    input::document::Host,
+    input::document::{Because, Host},
     kafka::{KeyId, Role, Value},
-    model::{
-        effective::SetBy,
-        framework::{BY_WORKER, FrameworkClient},
-    },
+    model::{effective::SetBy, framework::FrameworkClient},
 };
 
 /// A problem that a native rule found in a client.
@@ -137,7 +134,7 @@ fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Optio
     let describe = |key: &KeyRef, by_worker: bool| {
         let (_, setting) = cx.setting(*key)?;
         let Some(SetBy::Framework { of: None, because }) = setting.by else { return None };
-        let is_selected = (because == BY_WORKER) == by_worker;
+        let is_selected = (because == Because::WorkerFile) == by_worker;
         let name = setting.definition.key.name();
         is_selected.then(|| match setting.value {
             Value::Unknown => name.to_owned(),
@@ -150,7 +147,7 @@ fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Optio
         (!settings.is_empty()).then(|| join_and(&settings))
     };
     let from_framework = list(false).map(|settings| format!("{framework} itself sets {settings}"));
-    let from_worker = list(true).map(|settings| format!("{BY_WORKER} sets {settings}"));
+    let from_worker = list(true).map(|settings| format!("{} sets {settings}", Because::WorkerFile));
     from_framework.into_iter().chain(from_worker).reduce(|first, second| format!("{first}; {second}"))
 }
 

@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::{
+    input::document::Because,
     kafka::{KeyId, Value},
     model::{
         effective::{Certainty, ValueOrigin},
@@ -33,9 +34,10 @@ impl DecidingSetting {
             None => Some("this release has no such setting"),
             Some(_) if !is_certain => Some("not known from the files"),
             Some(setting) if setting.value == Value::Null => Some("not set"),
-            Some(setting) => {
-                setting.because.or((setting.origin == ValueOrigin::Default).then_some("default"))
-            }
+            Some(setting) => setting
+                .because
+                .map(Because::text)
+                .or((setting.origin == ValueOrigin::Default).then_some("default")),
         };
         // Free text is left out: a broken line can put a secret into any string setting.
         let value =

@@ -3,6 +3,7 @@
 use super::release_path::ReleasePath;
 use crate::{
     base::version::Version,
+    input::document::Because,
     kafka::{IDEMPOTENCE_CONDITIONS, KeyId, Value, key, rules_out_idempotence},
     model::effective::{Acknowledged, Effective, GroupProtocol, Guarantees, Reads, Setting},
 };
@@ -135,7 +136,7 @@ impl Guarantee {
     fn deciding_setting(self, effective: &Effective<'_>) -> (KeyId, &'static str) {
         let explain = |key: KeyId, otherwise: &'static str| {
             let setting = effective.setting(key);
-            let because = setting.and_then(|setting| setting.because);
+            let because = setting.and_then(|setting| setting.because).map(Because::text);
             let explicit = setting.and_then(Setting::entry).map(|_| "set explicitly");
             (key, because.or(explicit).unwrap_or(otherwise))
         };
@@ -161,7 +162,7 @@ fn idempotence_cause(effective: &Effective<'_>) -> (KeyId, &'static str) {
         return (key::ENABLE_IDEMPOTENCE, "the client does not support idempotence");
     };
 
-    let default = setting.because.unwrap_or("the default of enable.idempotence");
+    let default = setting.because.map_or("the default of enable.idempotence", Because::text);
     if is_set(key::ENABLE_IDEMPOTENCE) {
         return (key::ENABLE_IDEMPOTENCE, "set explicitly");
     }

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     base::version::Version,
+    input::document::Because,
     kafka::{KeyId, Value},
     model::effective::{Effective, SetBy, Setting},
 };
@@ -91,12 +92,12 @@ fn describe_impact(before: &Setting<'_>, after: &Setting<'_>) -> &'static str {
     match (is_set_by_entry(before), is_set_by_entry(after)) {
         (false, true) => "this setting now reaches the client",
         (true, false) => "this setting no longer reaches the client",
-        _ => impact_of(after.definition.key).or(after.because).or(before.because).unwrap_or(
-            if after.by.is_some() {
+        _ => impact_of(after.definition.key)
+            .or(after.because.or(before.because).map(Because::text))
+            .unwrap_or(if after.by.is_some() {
                 "the client interprets the value differently"
             } else {
                 "the default differs"
-            },
-        ),
+            }),
     }
 }

@@ -38,7 +38,7 @@ use crate::{
         },
         rules::deployed::{DeployedClient, DeployedClients},
     },
-    input::document::{Document, Gap},
+    input::document::{Document, Gap, GapKind},
     kafka::Role,
     txn_window::{answer::SolveError, driver::Driver, inputs::InputName, sources::Origin},
     workspace::{git::display_path_in, project::Pipeline},
@@ -263,7 +263,7 @@ impl WindowResults {
 }
 
 fn window_gap(reason: String) -> Gap {
-    Gap::new("saved-window", "saved windows", reason)
+    Gap::new(GapKind::SAVED_WINDOW, "saved windows", reason)
 }
 
 fn input_at(path: &Path, request: &FileRequest) -> Input {

@@ -9,7 +9,7 @@ use crate::input::{
         AppFramework, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, build_clients,
         known_text, variable_name,
     },
-    document::Gap,
+    document::{Gap, GapKind},
     quarkus::Quarkus,
     spring::{RequestedClients, Spring},
 };
@@ -68,7 +68,7 @@ pub(super) fn unknown_properties_gap(container: &LayeredClient) -> Option<Gap> {
         |variable| has_prefix(variable, &["SPRING_APPLICATION_JSON"]) && known_text(variable).is_none();
     let uses_kafka = container.file.contains_any(&["KAFKA"]);
     (uses_kafka && container.settings().any(is_unknown)).then(|| {
-        Gap::new("environment", "environment variables", "SPRING_APPLICATION_JSON is set at run time")
+        Gap::new(GapKind::ENVIRONMENT, "environment variables", "SPRING_APPLICATION_JSON is set at run time")
     })
 }
 

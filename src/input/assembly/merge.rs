@@ -5,8 +5,10 @@ use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 use super::{assembler::Assembly, files::Files};
 use crate::{
     base::source::Source,
-    input::client::{LayeredClient, attach},
-    input::document::{ClientKind, Document, Gap},
+    input::{
+        client::{LayeredClient, attach},
+        document::{ClientKind, Document, Gap, GapKind},
+    },
 };
 
 /// The combined results of all assemblers for one file.
@@ -66,7 +68,7 @@ impl AssembledFile {
     /// Removes the client or the gap that was guessed for the bare keys of a file that a framework reads too.
     pub(crate) fn remove_guess_about_bare_keys(&mut self) {
         self.clients.retain(|client| !client.has_whole_files);
-        self.gaps.retain(|gap| gap.kind != Gap::UNREAD_PREFIX);
+        self.gaps.retain(|gap| gap.kind != GapKind::UNREAD_PREFIX);
     }
 
     /// Returns the file with its clients as parts. `parse` is called unless the file is claimed.

@@ -207,7 +207,7 @@ impl Component<'_> {
             };
             let gets_default = role != ClientKind::Clients && rows[0].protocol.is_empty();
             if gets_default && let Some(value) = default {
-                settings.push(LayerSetting::from_framework(key, value, FrameworkDefault::Camel.reason()));
+                settings.push(LayerSetting::from_framework(key, value, FrameworkDefault::Camel));
             }
             settings.extend(explicit);
         }

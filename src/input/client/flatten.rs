@@ -58,7 +58,7 @@ fn flatten(
                 metadata.given.push(FrameworkSetting::new(
                     setting.key.clone(),
                     value,
-                    reason,
+                    *reason,
                     releases.unwrap_or(all_releases),
                 ));
             }

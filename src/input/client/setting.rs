@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use super::{file_span::FileSpan, problem::Problem};
 use crate::{
-    base::source::{Source, Span},
-    base::version::VersionSet,
-    input::document::{Document, Entry, UNKNOWN},
+    base::{
+        source::{Source, Span},
+        version::VersionSet,
+    },
+    input::document::{Because, Document, Entry, UNKNOWN},
 };
 
 /// One assignment to a key within a client's layer.
@@ -73,7 +75,7 @@ pub(crate) enum LayerValue {
 pub(crate) enum LayerOrigin {
     File(SettingLocation),
     /// Supplied by a framework, with a short reason.
-    Framework(&'static str),
+    Framework(Because),
 }
 
 /// Whether the user set a value explicitly. This is needed for client logs, which also print default values.
@@ -145,8 +147,12 @@ impl LayerSetting {
 
     /// Creates a setting that a framework supplies. The position of its layer determines whether it is a
     /// default or an override.
-    pub(crate) fn from_framework(key: impl Into<String>, value: LayerValue, reason: &'static str) -> Self {
-        Self::new(key, value, LayerOrigin::Framework(reason))
+    pub(crate) fn from_framework(
+        key: impl Into<String>,
+        value: LayerValue,
+        reason: impl Into<Because>,
+    ) -> Self {
+        Self::new(key, value, LayerOrigin::Framework(reason.into()))
     }
 
     pub(crate) fn new(key: impl Into<String>, value: LayerValue, origin: LayerOrigin) -> Self {

@@ -11,6 +11,8 @@ pub(crate) struct UnreadSource {
     pub(crate) is_outside: bool,
     /// Whether the source is a line of the project that no reader applies.
     pub(crate) is_override: bool,
+    /// Whether the source is the own files of an application whose module was not found.
+    pub(crate) is_application_files: bool,
     /// Whether `--render` would read the source.
     pub(crate) needs_rendering: bool,
     /// The keys that the source has in the project, if it is a file there. A deployment may still have another copy.
@@ -27,6 +29,7 @@ impl UnreadSource {
             reason: reason.into(),
             is_outside,
             is_override: false,
+            is_application_files: false,
             needs_rendering: false,
             written_keys: None,
         }

@@ -5,7 +5,11 @@ use super::{
     target::{ClientTarget, Configuration, Effect, ImpliedSettings, Lifecycle},
 };
 use crate::{
-    base::version::Version, input::document::FrameworkDefault, input::flink::connector::is_connector_key,
+    base::version::Version,
+    input::{
+        document::{Because, FrameworkDefault},
+        flink::connector::is_connector_key,
+    },
     kafka::Role,
 };
 
@@ -110,8 +114,8 @@ const JOB_METHODS: &[&str] = &[
     CHANGE_FACTORY[1],
 ];
 
-const BY_SPARK: &str = "set by Spark";
-const BY_WRAPPER: &str = "set by fs2-kafka";
+const BY_SPARK: Because = Because::Other("set by Spark");
+const BY_WRAPPER: Because = Because::Other("set by fs2-kafka");
 const AUTO_COMMIT: &[&str] = &["enable.auto.commit"];
 const SERIALIZERS: &[&str] = &["key.serializer", "value.serializer"];
 const DESERIALIZERS: &[&str] = &["key.deserializer", "value.deserializer"];
@@ -135,8 +139,8 @@ const fn flink_producer(paths: &'static [&'static str]) -> ClientTarget {
 /// Describes a `FlinkKafkaConsumer` class.
 const fn flink_consumer(paths: &'static [&'static str]) -> ClientTarget {
     const FORCED: &[ImpliedSettings] = &[
-        (AUTO_COMMIT, None, "Flink disables it if checkpoints are enabled"),
-        (DESERIALIZERS, None, "set by Flink"),
+        (AUTO_COMMIT, None, Because::Other("Flink disables it if checkpoints are enabled")),
+        (DESERIALIZERS, None, Because::Other("set by Flink")),
     ];
     consumer_target(FLINK, paths)
         .for_flink()
@@ -212,8 +216,8 @@ const TARGETS: &[ClientTarget] = &[
         .with_methods(Lifecycle::Factory, SPRING_METHODS)
         .with_implied_settings(
             &[
-                (&["group.id"], None, "a listener may set it"),
-                (AUTO_COMMIT, Some("false"), FrameworkDefault::ListenerContainer.reason()),
+                (&["group.id"], None, Because::Other("a listener may set it")),
+                (AUTO_COMMIT, Some("false"), Because::Default(FrameworkDefault::ListenerContainer)),
             ],
             &[],
         ),
@@ -234,7 +238,10 @@ const TARGETS: &[ClientTarget] = &[
     consumer_target(UNKNOWN_LIBRARY, &[]),
     ClientTarget::new(UNKNOWN_LIBRARY, Role::Streams, &[]),
     producer_target(FS2, &["fs2.kafka.ProducerSettings"]).for_settings_class().with_implied_settings(
-        &[(SERIALIZERS, None, BY_WRAPPER), (&["retries"], None, "0 in some releases of fs2-kafka")],
+        &[
+            (SERIALIZERS, None, BY_WRAPPER),
+            (&["retries"], None, Because::Other("0 in some releases of fs2-kafka")),
+        ],
         &[],
     ),
     consumer_target(FS2, &["fs2.kafka.ConsumerSettings"]).for_settings_class().with_implied_settings(
@@ -337,7 +344,10 @@ const TARGETS: &[ClientTarget] = &[
     consumer_target(FLINK, &["org.apache.flink.connector.kafka.source.KafkaSource.builder"])
         .for_flink()
         .with_methods(Lifecycle::Builder, FLINK_METHODS)
-        .with_implied_settings(&[], &[(&["auto.offset.reset"], None, "set from the starting offsets")]),
+        .with_implied_settings(
+            &[],
+            &[(&["auto.offset.reset"], None, Because::Other("set from the starting offsets"))],
+        ),
     flink_producer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer"]),
     flink_producer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer09"])
         .for_release("0.9.0.1"),

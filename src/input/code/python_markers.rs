@@ -12,7 +12,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        document::{Gap, Limit},
+        document::{Gap, GapKind, Limit},
         vendored::kafka_python_version_file,
     },
     kafka::Role,
@@ -64,8 +64,11 @@ pub(super) fn renamed_exports(front_end: &FrontEnd, source: &Source) -> Vec<Gap>
             if imports_client_library(front_end, &source.bytes()[line.start..line.end])
                 && words.filter(|word| *word == alias).count() == 1
             {
-                let gap =
-                    Gap::new("source-code", "source code", "a client class is exported under another name");
+                let gap = Gap::new(
+                    GapKind::SOURCE_CODE,
+                    "source code",
+                    "a client class is exported under another name",
+                );
                 gaps.push(Gap { role: Some(role), ..gap }.at(Span::new(at, at + class.len() + alias.len())));
             }
         }

@@ -23,10 +23,12 @@ use super::{
 };
 use crate::{
     base::source::{Source, file_name},
-    input::assembly::Files,
-    input::document::{Gap, Limit},
-    input::evidence::is_worth_searching,
-    input::layout::is_test_code,
+    input::{
+        assembly::Files,
+        document::{Gap, GapKind, Limit},
+        evidence::is_worth_searching,
+        layout::is_test_code,
+    },
 };
 
 /// The size limit for source files. Larger ones are generated code, and parsing them needs too much memory.
@@ -112,8 +114,9 @@ impl SourceFile {
             return imports_client_library(self.front_end, text).then(|| SIZE_LIMIT.exceeded());
         }
         let is_unparsed = self.has_marker && self.unit().is_none();
-        is_unparsed
-            .then(|| Gap::new("source-code", "source code", "the parser cannot recover from a syntax error"))
+        is_unparsed.then(|| {
+            Gap::new(GapKind::SOURCE_CODE, "source code", "the parser cannot recover from a syntax error")
+        })
     }
 
     pub(super) fn stem(&self) -> &str {

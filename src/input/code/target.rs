@@ -2,7 +2,7 @@
 
 use crate::{
     base::version::{Family, Version},
-    input::client::ClientLibrary,
+    input::{client::ClientLibrary, document::Because},
     kafka::{KeyId, Role, family::Trait},
 };
 
@@ -121,7 +121,7 @@ impl TypedLibrary {
 }
 
 /// Settings applied by a library, as `(keys, value if known, reason)`.
-pub(crate) type ImpliedSettings = (&'static [&'static str], Option<&'static str>, &'static str);
+pub(crate) type ImpliedSettings = (&'static [&'static str], Option<&'static str>, Because);
 
 /// How a library converts the values in the code before passing them to the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -23,7 +23,7 @@ use crate::{
 const SETTINGS: Limit = Limit::new(1_000_000, "settings in all clients and profiles of one application");
 
 /// The reason for the open layer of an application whose own files were not read.
-pub(crate) const APPLICATION_FILES: &str = "the application's own files may set other keys";
+const APPLICATION_FILES: &str = "the application's own files may set other keys";
 
 type DraftId = (Host, ClientKind, Option<String>);
 
@@ -290,7 +290,10 @@ fn open_lower_layers(
         defaults.retain(|setting| DeliveryUse::Code.includes(&setting.key));
     }
 
-    let open = ClientLayer::open(UnreadSource::outside(APPLICATION_FILES));
+    let open = ClientLayer::open(UnreadSource {
+        is_application_files: true,
+        ..UnreadSource::outside(APPLICATION_FILES)
+    });
     client.layers.splice(..0, [ClientLayer::new(defaults), open.clone()]);
     if environment.has_only_variables() {
         return None;

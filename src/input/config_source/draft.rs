@@ -2,12 +2,13 @@
 
 use super::environment::PropertyDefinition;
 use crate::{
-    base::source::Source,
-    base::version::VersionSet,
-    input::client::{
-        Caveat, FileSpan, FrameworkCommits, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem,
+    base::{source::Source, version::VersionSet},
+    input::{
+        client::{
+            Caveat, FileSpan, FrameworkCommits, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem,
+        },
+        document::{Because, ClientKind, Host},
     },
-    input::document::{ClientKind, Host},
     kafka::{Client, DeliveryUse, KeyId},
 };
 
@@ -108,7 +109,8 @@ impl ClientDraft {
 }
 
 /// Creates a framework default for each key-value pair, with `reason` as its explanation.
-pub(crate) fn framework_defaults(values: &[(&str, &str)], reason: &'static str) -> Vec<LayerSetting> {
+pub(crate) fn framework_defaults(values: &[(&str, &str)], reason: impl Into<Because>) -> Vec<LayerSetting> {
+    let reason = reason.into();
     values.iter().map(|&(key, value)| LayerSetting::from_framework(key, value.into(), reason)).collect()
 }
 

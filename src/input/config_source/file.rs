@@ -7,18 +7,20 @@ use std::{
     sync::Arc,
 };
 
-use super::{layout::ResourceLayout, required};
 use super::{
-    layout::is_yaml,
+    layout::{ResourceLayout, is_yaml},
+    required,
     siblings::{self, ProfileFile},
 };
 use crate::{
     base::source::{Source, is_utf16},
-    input::assembly::Files,
-    input::document::{Change, Comment, Document, EmbeddedText, Entry, Gap, NewEntry, Syntax, embed},
-    input::layout::BuildFiles,
-    input::properties,
-    input::yaml::{self, Leaf, Shape},
+    input::{
+        assembly::Files,
+        document::{Change, Comment, Document, EmbeddedText, Entry, GapKind, NewEntry, Syntax, embed},
+        layout::BuildFiles,
+        properties,
+        yaml::{self, Leaf, Shape},
+    },
 };
 
 /// A `.properties` or YAML file with one entry for each property.
@@ -58,7 +60,7 @@ impl ConfigFile {
 
     /// Whether reading stopped at a limit, so that any property may follow.
     pub(crate) fn exceeds_limit(&self) -> bool {
-        self.document.gaps().iter().any(|gap| gap.kind == Gap::LIMIT)
+        self.document.gaps().iter().any(|gap| gap.kind == GapKind::LIMIT)
     }
 
     /// Whether all of the file could be parsed.

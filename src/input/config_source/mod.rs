@@ -24,7 +24,6 @@ mod required;
 mod siblings;
 
 pub(crate) use activation::profiles_at;
-pub(crate) use clients::APPLICATION_FILES;
 pub(crate) use clients::{build_clients, build_layers};
 pub(crate) use draft::{BoundClients, ClientDraft, framework_defaults, is_for_other_role, known_text};
 pub(crate) use environment::{ConfigDialect, Environment, Level, PropertyDefinition};

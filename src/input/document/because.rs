@@ -1,10 +1,64 @@
-//! The sources of the values that a framework supplies only if the user sets none.
+//! The reasons why a setting has a value that no line gives it.
+
+use std::fmt;
+
+/// The reason for a value. `Display` prints it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Because {
+    /// A framework supplies the value only because the user sets none.
+    Default(FrameworkDefault),
+    /// A connector's client inherits the value from its worker's file.
+    WorkerFile,
+    /// The value is a placeholder, a variable or a reference to a config provider.
+    SetAtRunTime,
+    /// No line sets the value, but configuration that was not read may.
+    NotRead,
+    /// The value is, or follows from, a transactional id that code may not supply.
+    OptionalId,
+    /// The setting is of the classic group protocol, and the client may use another one.
+    ControlledByBroker,
+    /// Any other reason. Nothing depends on its text.
+    Other(&'static str),
+}
+
+impl Because {
+    pub(crate) const fn text(self) -> &'static str {
+        match self {
+            Self::Default(source) => source.text(),
+            Self::WorkerFile => "the worker's file",
+            Self::SetAtRunTime => "set at run time",
+            Self::NotRead => "may be set in configuration that was not read",
+            Self::OptionalId => "the transactional id may be missing at run time",
+            Self::ControlledByBroker => "the broker controls it unless group.protocol is classic",
+            Self::Other(text) => text,
+        }
+    }
+}
+
+impl From<&'static str> for Because {
+    fn from(text: &'static str) -> Self {
+        Self::Other(text)
+    }
+}
+
+impl From<FrameworkDefault> for Because {
+    fn from(source: FrameworkDefault) -> Self {
+        Self::Default(source)
+    }
+}
+
+impl fmt::Display for Because {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.text())
+    }
+}
 
 /// The source of a default that the user's own setting replaces. Any other value of a framework may overwrite the user's.
-///
-/// `SetBy` and `FrameworkSetting` are public and cannot gain a field, so they carry a default as its [`Self::reason`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug, strum::VariantArray)]
-pub(crate) enum FrameworkDefault {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the names are self-explanatory")]
+pub enum FrameworkDefault {
     Alpakka,
     Camel,
     CloudStream,
@@ -24,12 +78,7 @@ pub(crate) enum FrameworkDefault {
 }
 
 impl FrameworkDefault {
-    /// Returns the default that a framework's setting comes from, if it is one.
-    pub(crate) fn of(reason: &str) -> Option<Self> {
-        <Self as strum::VariantArray>::VARIANTS.iter().copied().find(|default| default.reason() == reason)
-    }
-
-    pub(crate) const fn reason(self) -> &'static str {
+    const fn text(self) -> &'static str {
         match self {
             Self::Alpakka => "default of Alpakka and Pekko",
             Self::Camel => "Camel's default",

@@ -1,5 +1,6 @@
 //! Records of settings that a reader could not check. Every gap is listed under `not_checked`.
 
+use super::gap_kind::GapKind;
 use crate::{base::source::Span, base::version::Version, kafka::Role};
 
 /// A record of Kafka settings that could not be checked, with the reason.
@@ -10,8 +11,7 @@ use crate::{base::source::Span, base::version::Version, kafka::Role};
 pub(crate) struct Gap {
     /// The location of the gap, or `None` for the whole file.
     pub(crate) span: Option<Span>,
-    /// The `kind` in JSON output, in kebab case.
-    pub(crate) kind: &'static str,
+    pub(crate) kind: GapKind,
     /// The human-readable kind shown in the summary, such as `source code`.
     pub(crate) title: &'static str,
     pub(crate) reason: String,
@@ -31,32 +31,18 @@ pub(crate) struct Gap {
     pub(crate) is_whole_template: bool,
     /// Whether its cause is a file that cannot be parsed.
     pub(crate) is_syntax_error: bool,
+    /// Whether `--render` would read the settings.
+    pub(crate) needs_rendering: bool,
 }
 
 impl Gap {
-    /// The kind of gap that makes the command exit with status 2.
-    pub(crate) const LIMIT: &'static str = "limit";
-    /// The title of the gap for a log shipper's client, to which requirements do not apply.
-    pub(crate) const SHIPPERS: &'static str = "log shippers";
-    /// The kind of gap for the client of any other tool whose configuration is not read.
-    pub(crate) const TOOL: &'static str = "other-tool";
-    /// The kind of gap for a delivery setting in a variable that reaches no known client.
-    pub(crate) const UNCLAIMED_VARIABLE: &'static str = "unclaimed-variable";
-    /// The kind of gap for a transaction timeout that reaches no known client, in a project that checks timeouts.
-    pub(crate) const UNREAD_TIMEOUT: &'static str = "unread-timeout";
-    /// The kind of gap for a prefix that looks like a further client of its file. The prefix may be empty.
-    pub(crate) const UNREAD_PREFIX: &'static str = "unread-prefix";
-    pub(crate) const FAILED_RENDER: &'static str = "render";
-    /// The kind of gap for the values and patches of Argo CD and Flux.
-    pub(crate) const GITOPS: &'static str = "gitops";
-
     /// The advice in the reason for every gap that `--render` would remove.
     pub(crate) const RENDER_HINT: &'static str = "pass --render to check the result";
 
     const CONSEQUENCE: &'static str = ", so Kafka settings may be missing";
 
     /// Creates a gap for an unsupported construct or an unknown value. It does not change the exit status.
-    pub(crate) fn new(kind: &'static str, title: &'static str, reason: impl Into<String>) -> Self {
+    pub(crate) fn new(kind: GapKind, title: &'static str, reason: impl Into<String>) -> Self {
         Self {
             span: None,
             kind,
@@ -70,18 +56,23 @@ impl Gap {
             is_address: false,
             is_whole_template: false,
             is_syntax_error: false,
+            needs_rendering: false,
         }
     }
 
     /// Creates a gap for a setting whose value is only known at run time.
     pub(crate) fn unknown_value(key: &str) -> Self {
-        Self::new("unknown-value", "values set at run time", format!("{key} is only known at run time"))
+        Self::new(
+            GapKind::UNKNOWN_VALUE,
+            "values set at run time",
+            format!("{key} is only known at run time"),
+        )
     }
 
     /// Creates a gap for an import or file that cannot be followed. `problem` completes a sentence that
     /// starts with `subject`.
     pub(crate) fn unresolved_import(subject: &str, problem: &str) -> Self {
-        Self::new("import", "unresolved imports", format!("{subject} {problem}{}", Self::CONSEQUENCE))
+        Self::new(GapKind::IMPORT, "unresolved imports", format!("{subject} {problem}{}", Self::CONSEQUENCE))
     }
 
     /// Shortens the reason of an unresolved import to the part that names the source.
@@ -92,12 +83,22 @@ impl Gap {
     /// Creates the gap for a template of which only the literal text is read. `condition` ends the reason.
     pub(crate) fn partly_read_template(condition: &str) -> Self {
         let reason = format!("only literal, unconditional settings are checked{condition}");
-        Self { is_whole_template: true, ..Self::new("template", "templates", reason) }
+        Self { is_whole_template: true, ..Self::new(GapKind::TEMPLATE, "templates", reason) }
     }
 
     /// Whether the gap only says that its file is a template, which matters only if the file has evidence of a client.
     pub(crate) fn is_whole_template(&self) -> bool {
         self.is_whole_template
+    }
+
+    /// Adds the advice to pass `--render`.
+    pub(crate) fn until_rendered(self) -> Self {
+        Self { needs_rendering: true, ..self.with_step(Self::RENDER_HINT) }
+    }
+
+    /// Ends the reason with what the user can do.
+    pub(crate) fn with_step(self, step: &str) -> Self {
+        Self { reason: format!("{}; {step}", self.reason), ..self }
     }
 
     /// Sets the location of the gap.
@@ -125,6 +126,6 @@ impl Limit {
     /// Returns the gap for Kafka settings that were skipped because this limit was exceeded. It makes the
     /// command exit with status 2.
     pub(crate) fn exceeded(self) -> Gap {
-        Gap::new(Gap::LIMIT, "limit exceeded", format!("more than {} {}", self.max, self.unit))
+        Gap::new(GapKind::LIMIT, "limit exceeded", format!("more than {} {}", self.max, self.unit))
     }
 }

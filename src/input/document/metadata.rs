@@ -2,6 +2,7 @@
 
 use std::{borrow::Cow, fmt};
 
+use super::because::Because;
 use crate::{base::source::Span, base::version::VersionSet};
 
 /// The facts that the enclosing file provides about a client, other than its entries.
@@ -74,7 +75,7 @@ pub struct FrameworkSetting {
     /// The supplied value.
     pub value: Cow<'static, str>,
     /// A short description of where the value comes from.
-    pub because: &'static str,
+    pub because: Because,
     /// The kafka-clients releases on which the setting is supplied.
     pub releases: VersionSet,
 }
@@ -84,10 +85,10 @@ impl FrameworkSetting {
     pub fn new(
         key: impl Into<Cow<'static, str>>,
         value: impl Into<Cow<'static, str>>,
-        reason: &'static str,
+        reason: impl Into<Because>,
         releases: VersionSet,
     ) -> Self {
-        Self { key: key.into(), value: value.into(), because: reason, releases }
+        Self { key: key.into(), value: value.into(), because: reason.into(), releases }
     }
 }
 

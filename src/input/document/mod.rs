@@ -16,14 +16,15 @@
 //! - report syntax problems ([`Grammar::problems`]) and the edits that fix them.
 
 mod bases;
+mod because;
 mod by_line;
 mod change;
 mod draft;
 mod embedded;
 mod embedded_json;
 mod find;
-mod framework_default;
 mod gap;
+mod gap_kind;
 mod host;
 mod identity;
 mod joined_lines;
@@ -39,13 +40,14 @@ mod tests;
 mod types;
 mod unparsed;
 
+pub use self::because::{Because, FrameworkDefault};
 pub(crate) use self::by_line::read_by_line;
 pub use self::change::{Change, EmbeddedText, NewEntry};
 pub use self::draft::{Draft, ParsedEntry};
 pub use self::embedded::{EmbeddedDocument, embed};
 pub(crate) use self::embedded_json::starts_like_json;
-pub(crate) use self::framework_default::FrameworkDefault;
 pub(crate) use self::gap::{Gap, Limit};
+pub use self::gap_kind::GapKind;
 pub(crate) use self::host::Host;
 pub(crate) use self::identity::NamedEnvironment;
 pub(crate) use self::identity::{

@@ -14,10 +14,10 @@ use std::collections::HashMap;
 use self::grammar::EnvFileGrammar;
 use crate::{
     base::source::Source,
-    input::container::{
-        Contents, Definitions, EnvVar, GrammarContext, Interpolator, Part, Variable, variables,
+    input::{
+        container::{Contents, Definitions, EnvVar, GrammarContext, Interpolator, Part, Variable, variables},
+        document::{Document, Gap, GapKind, Grammar, Limit, MAX_OFFSET, Syntax, UNKNOWN, unparsed_document},
     },
-    input::document::{Document, Gap, Grammar, Limit, MAX_OFFSET, Syntax, UNKNOWN, unparsed_document},
 };
 
 const LINES: Limit = Limit::new(262_144, "lines in an environment file");
@@ -93,7 +93,7 @@ fn line_ending_gap(text: &str) -> Option<Gap> {
     let reason = "lines end with CR alone, so Compose joins them into one value; convert the file to LF";
     (dotenv::has_bare_carriage_return(text)
         && ["CONNECT_", "KAFKA_", "MP_MESSAGING_"].iter().any(|word| text.contains(word)))
-    .then(|| Gap::new("environment", "environment variables", reason))
+    .then(|| Gap::new(GapKind::ENVIRONMENT, "environment variables", reason))
 }
 
 /// Expands references to variables defined on earlier lines. A value with any other reference is left

@@ -111,10 +111,10 @@ pub(crate) fn add_defaults(client: &mut LayeredClient) {
         LayerSetting::from_framework(
             format!("{part}.{}", kind.to_lowercase()),
             class.clone(),
-            FrameworkDefault::Flink.reason(),
+            FrameworkDefault::Flink,
         )
     });
-    let default = LayerSetting::from_framework(key, value.into(), FrameworkDefault::Flink.reason());
+    let default = LayerSetting::from_framework(key, value.into(), FrameworkDefault::Flink);
 
     for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
         unshade_class_names(setting);

@@ -12,11 +12,13 @@ use super::{
 };
 use crate::{
     base::rule_id,
-    input::client::{
-        ClientLayer, Correction, ExactlyOnceSink, FrameworkCommits, LayerSetting, LayerValue, LayeredClient,
-        Problem, TransactionalIdPrefix,
+    input::{
+        client::{
+            ClientLayer, Correction, ExactlyOnceSink, FrameworkCommits, LayerSetting, LayerValue,
+            LayeredClient, Problem, TransactionalIdPrefix,
+        },
+        document::{DeclaredReleases, Entry, FrameworkDefault, Gap, GapKind, UNKNOWN},
     },
-    input::document::{DeclaredReleases, Entry, FrameworkDefault, Gap, UNKNOWN},
     kafka::{self, KeyId, Role},
 };
 
@@ -137,7 +139,7 @@ impl<'a> TableReader<'a> {
                 _ => connector.span(),
             };
             client.layers.push(ClientLayer::open(reason.as_str()));
-            client.gaps.push(Gap::new("flink", "Flink tables", reason).at(span));
+            client.gaps.push(Gap::new(GapKind::FLINK, "Flink tables", reason).at(span));
         } else {
             client.problems.extend(self.options.iter().copied().filter_map(validate_option));
         }
@@ -228,7 +230,7 @@ impl<'a> TableReader<'a> {
         } else if self.table.is_open {
             return;
         } else {
-            LayerSetting::from_framework(key, "none".into(), FrameworkDefault::Flink.reason())
+            LayerSetting::from_framework(key, "none".into(), FrameworkDefault::Flink)
         };
 
         if let Some(group) = self.option("properties.group.id")

@@ -10,11 +10,15 @@ use memchr::memmem;
 
 use super::parse::{Assignment, HoconFile, Piece, TOKENS, parse};
 use crate::{
-    base::source::{Source, normalize_path},
-    base::vfs::FileKind,
-    input::assembly::Files,
-    input::document::{Gap, Limit, MAX_OFFSET},
-    input::layout::{JvmModules, MAIN_RESOURCES, build_root},
+    base::{
+        source::{Source, normalize_path},
+        vfs::FileKind,
+    },
+    input::{
+        assembly::Files,
+        document::{Gap, GapKind, Limit, MAX_OFFSET},
+        layout::{JvmModules, MAIN_RESOURCES, build_root},
+    },
 };
 
 const FILES: Limit = Limit::new(256, "included files in one HOCON configuration");
@@ -179,7 +183,7 @@ impl ExpandedHocon {
         let mut stacked = Self::default();
         if let Err(gap) = stacked.include(Some(reference), files) {
             let unread = Gap::unresolved_import(REFERENCE, "cannot be read");
-            stacked.gaps.push(if gap.kind == Gap::LIMIT { gap } else { unread });
+            stacked.gaps.push(if gap.kind == GapKind::LIMIT { gap } else { unread });
         }
         // No statement in the root file leads to the gaps of `reference.conf`.
         for gap in &mut stacked.gaps {

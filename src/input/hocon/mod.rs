@@ -18,14 +18,13 @@ use self::{
     resolve::HoconConfig,
 };
 use crate::{
-    base::sort::group_by_key,
-    base::source::Source,
-    base::stage::is_stage,
-    base::version::VersionSet,
-    input::assembly::Files,
-    input::client::{ClientLayer, Inference, LayerSetting, LayeredClient},
-    input::container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
-    input::document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, Syntax},
+    base::{sort::group_by_key, source::Source, stage::is_stage, version::VersionSet},
+    input::{
+        assembly::Files,
+        client::{ClientLayer, Inference, LayerSetting, LayeredClient},
+        container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
+        document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Syntax},
+    },
     kafka::{Client, DeliveryUse, KeyId},
 };
 
@@ -53,7 +52,7 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     let file = match parse_file(source) {
         Ok(file) => file,
         Err(gap) => {
-            let is_reported = is_alpakka || (has_hocon_name && gap.kind == Gap::LIMIT);
+            let is_reported = is_alpakka || (has_hocon_name && gap.kind == GapKind::LIMIT);
             return is_reported.then(|| Deployment::unchecked(source, gap));
         }
     };
@@ -254,7 +253,7 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
         part.add_default(FrameworkSetting::new(
             "enable.auto.commit",
             "false",
-            FrameworkDefault::Alpakka.reason(),
+            FrameworkDefault::Alpakka,
             VersionSet::ALL,
         ));
     }

@@ -2,7 +2,7 @@
 
 use crate::{
     base::source::{Source, Span},
-    input::document::{Gap, Limit},
+    input::document::{Gap, GapKind, Limit},
 };
 
 const DEPTH: Limit = Limit::new(100, "levels of nesting in HOCON");
@@ -268,7 +268,7 @@ impl<'a> Parser<'a> {
     }
 
     fn syntax_error(&self, what: &str) -> Gap {
-        Gap::new("hocon", "HOCON", format!("invalid HOCON: expected {what}")).at(Span::at(self.at))
+        Gap::new(GapKind::HOCON, "HOCON", format!("invalid HOCON: expected {what}")).at(Span::at(self.at))
     }
 }
 

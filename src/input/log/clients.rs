@@ -6,14 +6,18 @@
 
 use super::digest::{Digest, Dump, DumpKind, LoggedSetting};
 use crate::{
-    base::source::Source,
-    base::spelling,
-    base::version::{Version, VersionSet, release},
-    input::client::{
-        ClientLayer, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
-        SettingLocation,
+    base::{
+        source::Source,
+        spelling,
+        version::{Version, VersionSet, release},
     },
-    input::document::{ClientKind, ClientMetadata, DeclaredReleases, Entry, Gap, Host},
+    input::{
+        client::{
+            ClientLayer, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
+            SettingLocation,
+        },
+        document::{ClientKind, ClientMetadata, DeclaredReleases, Entry, Gap, GapKind, Host},
+    },
     kafka::{self, BrokerSetting, KeyId, Layout, Role, apache_release_for_platform, releases_beginning_with},
 };
 
@@ -61,7 +65,7 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
 
     let reader = (dump.kind == DumpKind::Kafka).then_some(ClientKind::Broker);
     let gap = is_unknown_release.then(|| {
-        Gap::new("log", "logs", format!("the client at line {} logs an unknown release", dump.line))
+        Gap::new(GapKind::LOG, "logs", format!("the client at line {} logs an unknown release", dump.line))
     });
 
     let mut client = LayeredClient {

@@ -18,13 +18,13 @@ use crate::{
         sort::sorted_unique,
         source::{Source, Span, file_name},
     },
-    input::evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
     input::{
         assembly::{Assembler, Assembly, Files},
         client::{Caveat, ClientLayer, FileSpan, Inference, LayerSetting, LayeredClient, UnreadSource},
         config_source::is_yaml,
         container::NoNeighbours,
-        document::{ClientKind, Gap},
+        document::{ClientKind, Gap, GapKind},
+        evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
         yaml::read_deployment,
     },
     kafka::{KeyId, delivery_name_endings},
@@ -67,9 +67,9 @@ impl Assembler for Overlays {
             file == path || (file.parent() != path.parent() && chart_of_values(path, files).is_some())
         };
         for change in changes_of(path, files).iter().filter(|change| is_own(&files.path(&change.at.source))) {
-            if let Some(mut gap) = change_gap(change, Gap::RENDER_HINT) {
+            if let Some(mut gap) = change_gap(change).map(Gap::until_rendered) {
                 if edits_only_listed_clients(change, files) {
-                    gap.kind = "unknown-value";
+                    gap.kind = GapKind::UNKNOWN_VALUE;
                 }
                 assembly.gaps.push((change.at.source.clone(), gap));
             }
@@ -79,9 +79,9 @@ impl Assembler for Overlays {
         }
 
         let undeclared = if is_yaml(path) { undeclared_changes(path, files) } else { Vec::new() };
-        let gaps = undeclared
-            .iter()
-            .filter_map(|change| Some((change.at.source.clone(), change_gap(change, DECLARE_VALUES)?)));
+        let gaps = undeclared.iter().filter_map(|change| {
+            Some((change.at.source.clone(), change_gap(change)?.with_step(DECLARE_VALUES)))
+        });
         assembly.gaps.extend(gaps.chain(unused_patch(path, files)));
 
         if let Some(chart) = chart_of_values(path, files) {
@@ -148,11 +148,11 @@ fn unused_patch(path: &Path, files: &Files) -> Option<(Source, Gap)> {
         && changes_of(path, files).is_empty()
         && clients_in(&source).is_empty();
     let reason = "no kustomization uses this patch; add it to one, or exclude the file";
-    is_silent.then(|| (source, Gap::new("not-loaded", TITLE, reason)))
+    is_silent.then(|| (source, Gap::new(GapKind::NOT_LOADED, TITLE, reason)))
 }
 
 fn template_gap(problem: &str) -> Gap {
-    Gap::new("template", "templates", format!("{problem}; {}", Gap::RENDER_HINT))
+    Gap::new(GapKind::TEMPLATE, "templates", problem).until_rendered()
 }
 
 fn first_line(source: &Source, span: Span) -> Span {
@@ -174,20 +174,20 @@ fn add_template(path: &Path, files: &Files, assembly: &mut Assembly) {
 }
 
 /// Returns the gap for a change to client settings. It fails a requirement only if a guarantee may change.
-fn change_gap(change: &Change, next_step: &str) -> Option<Gap> {
+fn change_gap(change: &Change) -> Option<Gap> {
     if !change.is_near_client {
         return None;
     }
 
     let keys = change.guarantee_keys();
     let (kind, what) = if change.is_opaque {
-        ("template", "any setting of a client".into())
+        (GapKind::TEMPLATE, "any setting of a client".into())
     } else if keys.is_empty() {
-        ("unknown-value", tuned_key(change)?.name().into())
+        (GapKind::UNKNOWN_VALUE, tuned_key(change)?.name().into())
     } else {
-        ("template", keys.join(", "))
+        (GapKind::TEMPLATE, keys.join(", "))
     };
-    let reason = format!("a {} may change {what}; {next_step}", change.noun);
+    let reason = format!("a {} may change {what}", change.noun);
     let gap = Gap { digest: Some(change.digest), ..Gap::new(kind, TITLE, reason) };
     Some(gap.at(first_line(&change.at.source, change.at.span)))
 }
@@ -295,11 +295,12 @@ fn apply(change: &Change, client: &mut LayeredClient) {
 
     let what = if keys.is_empty() { "Kafka release" } else { "client" };
     let reason = format!("a {} may change the {what}; {}", change.noun, Gap::RENDER_HINT);
-    if change_gap(change, Gap::RENDER_HINT).is_none() {
+    if change_gap(change).is_none() {
         client.gaps.push(Gap {
             span: client.site,
             digest: Some(change.digest),
-            ..Gap::new("unknown-value", TITLE, &reason)
+            needs_rendering: true,
+            ..Gap::new(GapKind::UNKNOWN_VALUE, TITLE, &reason)
         });
     }
 

@@ -11,25 +11,28 @@ use super::{
     dev_services,
 };
 use crate::{
-    base::rule_id,
-    base::version::{VersionSet, release, releases},
-    input::client::{
-        CaveatEffect, Correction, FrameworkCommits, LayerSetting, LayerValue, OffsetLink, OffsetRoute,
-        Problem,
+    base::{
+        rule_id,
+        version::{VersionSet, release, releases},
     },
-    input::config_source::audit::SMALLRYE,
-    input::config_source::{
-        ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
-        known_text,
+    input::{
+        client::{
+            CaveatEffect, Correction, FrameworkCommits, LayerSetting, LayerValue, OffsetLink, OffsetRoute,
+            Problem,
+        },
+        config_source::{
+            ClientDraft, Environment, PropertyDefinition, Versions, audit::SMALLRYE, framework_defaults,
+            is_for_other_role, known_text,
+        },
+        document::{Because, ClientKind, FrameworkDefault, Host},
     },
-    input::document::{ClientKind, FrameworkDefault, Host},
     kafka::{DeliveryUse, KeyId},
 };
 
 pub(super) const CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
 const DEAD_LETTERS: &str = "dead-letter-queue";
 const TRANSACTIONS: &str = "Quarkus sets it for KafkaTransactions";
-const DEFAULT: &str = FrameworkDefault::SmallRye.reason();
+const DEFAULT: Because = Because::Default(FrameworkDefault::SmallRye);
 const COMMON: [(&str, &str); 2] =
     [("bootstrap.servers", "localhost:9092"), ("reconnect.backoff.max.ms", "10000")];
 const PRODUCER: [(&str, &str); 2] =

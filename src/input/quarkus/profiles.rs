@@ -9,12 +9,14 @@ use std::{
 use super::sources::{self, ProfileSection};
 use crate::{
     base::source::normalize_path,
-    input::client::Editable,
-    input::config_source::{
-        ConfigDialect, Environment, LaunchContext, Level, PROFILE_SETS, PropertySource,
-        are_outside_locations, is_application_file, is_yaml, path_for_profile, profile_of,
+    input::{
+        client::Editable,
+        config_source::{
+            ConfigDialect, Environment, LaunchContext, Level, PROFILE_SETS, PropertySource,
+            are_outside_locations, is_application_file, is_yaml, path_for_profile, profile_of,
+        },
+        document::{Gap, GapKind},
     },
-    input::document::Gap,
 };
 
 const PARENT: &str = "quarkus.config.profile.parent";
@@ -132,7 +134,7 @@ impl<'a> QuarkusFiles<'a> {
                     "Quarkus only loads a profile's file next to an application file of the same format";
                 self.environment
                     .ignored
-                    .push((file, Gap::new("not-loaded", "files that are never loaded", reason)));
+                    .push((file, Gap::new(GapKind::NOT_LOADED, "files that are never loaded", reason)));
             }
         }
     }

@@ -7,7 +7,7 @@ use std::{
 };
 
 #[cfg(feature = "tree-sitter")]
-use crate::input::code::{has_placeholder_in_code, is_property_source};
+use crate::input::document::GapKind;
 use crate::{
     base::source::file_name,
     input::{
@@ -17,6 +17,7 @@ use crate::{
         },
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient},
+        code::{has_placeholder_in_code, is_property_source},
         config_source::{is_application_file, is_yaml},
         document::{Document, Gap, Syntax},
         evidence::Weakening,
@@ -51,7 +52,7 @@ impl Assembler for BareKeys {
             FileUse::MaybeBoth => gap_for_served_weak_key(&file, root, loading, files),
             // No Kafka client loads YAML, so code must pass these keys on.
             FileUse::Both if is_yaml(root) => gap_for_served_weak_key(&file, root, loading, files)
-                .or_else(|| Some(gap_of_kind("unclaimed-setting"))),
+                .or_else(|| Some(gap_of_kind(GapKind::UNCLAIMED_SETTING))),
             FileUse::Both => {
                 let mut layer = ClientLayer::of(&file);
                 layer.settings.retain(|setting| !is_framework_key(&setting.key));
@@ -96,7 +97,7 @@ fn mixed_file(path: &Path, files: &Files) -> Option<Arc<Document>> {
     files.document(path).ok().filter(|file| file.syntax() == Syntax::Properties)
 }
 
-fn gap_of_kind(kind: &'static str) -> Gap {
+fn gap_of_kind(kind: GapKind) -> Gap {
     let reason = "the file also has Kafka's own keys, but no client is known to receive them";
     Gap::new(kind, "settings of unknown clients", reason)
 }
@@ -118,7 +119,7 @@ fn gap_for_served_weak_key(file: &Document, path: &Path, loading: Loading<'_>, f
 
     // A gap without a role concerns both producers and consumers.
     let role = weak.all(|(_, other)| other == role).then_some(role);
-    Some(Gap { role, ..gap_of_kind(Gap::UNREAD_PREFIX).at(entry.key_span) })
+    Some(Gap { role, ..gap_of_kind(GapKind::UNREAD_PREFIX).at(entry.key_span) })
 }
 
 /// The applications that are seen to load a file.

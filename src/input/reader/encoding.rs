@@ -5,8 +5,13 @@ use std::ops::Range;
 use super::unsupported;
 use crate::{
     base::source::{Source, Span},
-    input::document::{Document, Draft, Gap, Grammar, Syntax, SyntaxKind, SyntaxProblem, unparsed_document},
-    input::{evidence::has_client_settings, properties},
+    input::{
+        document::{
+            Document, Draft, Gap, GapKind, Grammar, Syntax, SyntaxKind, SyntaxProblem, unparsed_document,
+        },
+        evidence::has_client_settings,
+        properties,
+    },
 };
 
 /// Reads a properties file. If it is in UTF-16, no setting reaches a client, and the decoded text is kept
@@ -30,7 +35,7 @@ pub(super) fn read_if_nul_bytes(source: &Source) -> Option<Document> {
         return Some(utf16_properties(source, intended));
     }
     let reason = "the file has NUL bytes; save it as UTF-8";
-    let gap = Gap::new("other-syntax", "unsupported formats", reason);
+    let gap = Gap::new(GapKind::OTHER_SYNTAX, "unsupported formats", reason);
     let concerns_kafka =
         intended.contains_any(&["afka", "AFKA"]) || has_client_settings(&intended.whole_text());
     Some(unparsed_document(source, Syntax::Properties).with_gaps(concerns_kafka.then_some(gap)))

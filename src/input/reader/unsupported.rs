@@ -3,8 +3,10 @@
 
 use crate::{
     base::source::Source,
-    input::document::{Document, Gap, Syntax, unparsed_document},
-    input::layout::{FileType, STDIN, has_dedicated_reader},
+    input::{
+        document::{Document, Gap, GapKind, Syntax, unparsed_document},
+        layout::{FileType, STDIN, has_dedicated_reader},
+    },
 };
 
 /// Returns an empty document for an unsupported file. Returns `None` if the file should be parsed as properties.
@@ -12,7 +14,7 @@ pub(super) fn read(source: &Source) -> Option<Document> {
     let name = source.file_name();
     if name == STDIN && source.contains_any(&["afka", "sarama", "franz-go"]) && starts_like_code(source) {
         let reason = "source code, SQL and HOCON need a file name; pass --stdin-filename";
-        let gap = Gap::new("other-syntax", "unsupported formats", reason);
+        let gap = Gap::new(GapKind::OTHER_SYNTAX, "unsupported formats", reason);
         return Some(unparsed_document(source, Syntax::Properties).with_gaps([gap]));
     }
     let is_properties = match FileType::of(name) {

@@ -13,9 +13,11 @@ use memchr::memmem;
 use self::word::ShellText;
 use crate::{
     base::source::{Source, Span},
-    input::container::{Content, Contents, Deployment, Member, Node, Part, connectors},
-    input::document::{Gap, Limit, MAX_OFFSET, Syntax},
-    input::json,
+    input::{
+        container::{Content, Contents, Deployment, Member, Node, Part, connectors},
+        document::{Gap, GapKind, Limit, MAX_OFFSET, Syntax},
+        json,
+    },
 };
 
 const SIZE_LIMIT: Limit = Limit::new(1, "MiB in a shell script with connectors");
@@ -38,7 +40,7 @@ pub(crate) fn read(source: &Source) -> Option<Deployment> {
             // Another command, such as jq or an outer shell, may still turn it into JSON.
             Err((span, cause)) => {
                 let reason = format!("the connector is not valid JSON as written: {cause}");
-                gaps.push(Gap::new("script", "scripts", reason).at(body.locate(span)));
+                gaps.push(Gap::new(GapKind::SCRIPT, "scripts", reason).at(body.locate(span)));
             }
         }
     }

@@ -9,16 +9,20 @@ use super::{
     variables::match_name_style,
 };
 use crate::{
-    base::rule_id,
-    base::version::{VersionSet, releases},
-    input::client::{
-        Caveat, Correction, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
+    base::{
+        rule_id,
+        version::{VersionSet, releases},
     },
-    input::config_source::{
-        ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults, is_for_other_role,
-        known_text, relaxed_name,
+    input::{
+        client::{
+            Caveat, Correction, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
+        },
+        config_source::{
+            ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults,
+            is_for_other_role, known_text, relaxed_name,
+        },
+        document::{Because, ClientKind, FrameworkDefault, Host},
     },
-    input::document::{ClientKind, FrameworkDefault, Host},
     kafka::prefix::PrefixKind,
 };
 
@@ -33,7 +37,7 @@ pub(crate) fn is_transaction_prefix(name: &str) -> bool {
     letters(name) == letters(TRANSACTION_PREFIX)
 }
 pub(crate) const ACK_MODE: &str = "spring.kafka.listener.ack-mode";
-const DEFAULT: &str = FrameworkDefault::SpringBoot.reason();
+const DEFAULT: Because = Because::Default(FrameworkDefault::SpringBoot);
 
 /// The releases that come with Spring Boot 3.1 and later, which have `KafkaConnectionDetails`.
 const CONNECTION_DETAILS: VersionSet = releases!("3.4.0"..);

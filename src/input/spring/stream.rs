@@ -10,21 +10,25 @@ use super::{
     keys::SpringType,
 };
 use crate::{
-    base::rule_id,
-    base::sort::sorted_unique,
-    base::version::{VersionSet, releases},
-    input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
-    input::config_source::{
-        ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
+    base::{
+        rule_id,
+        sort::sorted_unique,
+        version::{VersionSet, releases},
     },
-    input::document::{ClientKind, FrameworkDefault, Host},
+    input::{
+        client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
+        config_source::{
+            ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
+        },
+        document::{Because, ClientKind, FrameworkDefault, Host},
+    },
     kafka::{DeliveryGuarantee, java_trim},
 };
 
 pub(super) const BINDER: &str = "spring.cloud.stream.kafka.binder";
 /// The start of a dead-letter producer's name.
 pub(super) const DEAD_LETTERS: &str = "dead letters of";
-const DEFAULT: &str = FrameworkDefault::CloudStream.reason();
+const DEFAULT: Because = Because::Default(FrameworkDefault::CloudStream);
 const OWN_MANAGER: &str = "the binding's transaction manager supplies the producer";
 const COMPRESSION: SpringType = SpringType::Enum(&["none", "gzip", "snappy", "lz4", "zstd"]);
 

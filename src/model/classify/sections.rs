@@ -18,7 +18,7 @@ use super::{
 use crate::{
     input::{
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, OwnNames, PrefixedInsertion, attach},
-        document::{Document, Entry, Gap, Syntax},
+        document::{Document, Entry, Gap, GapKind, Syntax},
     },
     kafka::{Client, KeyId, key},
 };
@@ -99,7 +99,7 @@ pub(crate) fn split_by_prefix(
             section.tally.prefix().escape_debug()
         );
         Some(
-            Gap::new(Dialect::Prefixed.name(), Dialect::Prefixed.title(), reason)
+            Gap::new(GapKind::of_format(Dialect::Prefixed.name()), Dialect::Prefixed.title(), reason)
                 .at(section.entries.first()?.key_span),
         )
     });

@@ -7,7 +7,7 @@ use super::{
 use crate::{
     base::{sort::group_by_key, version::Version},
     input::{
-        document::{Document, Entry, Gap},
+        document::{Document, Entry, Gap, GapKind},
         evidence::mentions,
     },
     kafka::{Client, KeyId, key},
@@ -68,7 +68,7 @@ impl<'a> PrefixedKeys<'a> {
             .find(|entry| !is_read(*entry))?;
         let reason =
             format!("{} is under none of the prefixes of its [[properties]] block", entry.key.escape_debug());
-        Some(Gap::new(Gap::UNREAD_PREFIX, "prefixed configuration", reason).at(entry.key_span))
+        Some(Gap::new(GapKind::UNREAD_PREFIX, "prefixed configuration", reason).at(entry.key_span))
     }
 
     fn has(&self, wanted: KeyId) -> bool {
@@ -122,7 +122,7 @@ impl<'a> PrefixedKeys<'a> {
         );
         Gap {
             role: Some(client.into()),
-            ..Gap::new(Gap::UNREAD_PREFIX, "prefixed configuration", reason).at(self.keys[0].1.key_span)
+            ..Gap::new(GapKind::UNREAD_PREFIX, "prefixed configuration", reason).at(self.keys[0].1.key_span)
         }
     }
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{Cause, Effective, Guarantees, Impact, RawSetting, ResolverProblem, SetBy, Setting, ValueOrigin};
 use crate::{
     base::version::{Family, Version},
+    input::document::Because,
     kafka::{Client, Definition, KeyId, Layout, Role, Value, family::lookup},
 };
 
@@ -201,7 +202,7 @@ impl<'a> Resolution<'a> {
         setting.value = value;
         setting.by = Some(by);
         (setting.origin, setting.because) = match by {
-            SetBy::Entry(_) => (ValueOrigin::Written, is_set_at_run_time.then_some(Setting::SET_AT_RUN_TIME)),
+            SetBy::Entry(_) => (ValueOrigin::Written, is_set_at_run_time.then_some(Because::SetAtRunTime)),
             SetBy::Framework { because, .. } => (ValueOrigin::Framework, Some(because)),
         };
     }
@@ -220,7 +221,7 @@ impl<'a> Resolution<'a> {
             setting.declared.get_or_insert(before);
         }
         setting.origin = ValueOrigin::Override;
-        setting.because = Some(because);
+        setting.because = Some(because.into());
     }
 
     /// Overrides `key` with `value` if the current value differs.
@@ -240,7 +241,7 @@ impl<'a> Resolution<'a> {
     /// Attaches a note that explains the practical effect of a value.
     pub(super) fn set_note(&mut self, key: KeyId, because: &'static str) {
         if let Some(setting) = self.setting_mut(key) {
-            setting.because = Some(because);
+            setting.because = Some(because.into());
         }
     }
 
@@ -248,7 +249,7 @@ impl<'a> Resolution<'a> {
     pub(super) fn set_actual_default(&mut self, key: KeyId, real: Value<'a>, because: &'static str) {
         let Some(setting) = self.setting_mut(key) else { return };
         setting.declared = Some(std::mem::replace(&mut setting.value, real));
-        setting.because = Some(because);
+        setting.because = Some(because.into());
     }
 
     /// Applies a computed default to `key` unless it is explicitly set. If `number` is `None`, the value

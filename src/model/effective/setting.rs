@@ -1,6 +1,9 @@
 //! Types for a single setting, before and after resolution.
 
-use crate::kafka::{Definition, Value};
+use crate::{
+    input::document::Because,
+    kafka::{Definition, Value},
+};
 
 /// An unparsed setting as it is passed to one client, with any prefix stripped.
 ///
@@ -30,7 +33,7 @@ pub enum SetBy {
     /// The framework that creates the client.
     Framework {
         /// A short explanation of why the framework sets this value.
-        because: &'static str,
+        because: Because,
         /// The entry that the value is derived from, if any, such as `application.id` for `group.id`.
         of: Option<usize>,
     },
@@ -64,7 +67,7 @@ pub struct Setting<'a> {
     /// The entry or framework that sets the key, even if the client overrides its value.
     pub by: Option<SetBy>,
     /// A note on why the value differs from the configured value or default, or on its practical effect.
-    pub because: Option<&'static str>,
+    pub because: Option<Because>,
 }
 
 /// The origin of an effective value.
@@ -90,29 +93,16 @@ impl ValueOrigin {
 }
 
 impl Setting<'_> {
-    /// The explanation for a value that is a placeholder, a variable or a config provider reference.
-    pub(crate) const SET_AT_RUN_TIME: &'static str = "set at run time";
-
-    /// The explanation for a value that no entry sets, but that an open layer may set.
-    pub(crate) const NOT_READ: &'static str = "may be set in configuration that was not read";
-
-    /// The explanation for a transactional id that code might not supply, and for the values derived from it.
-    pub(crate) const OPTIONAL_ID: &'static str = "the transactional id may be missing at run time";
-
-    /// The explanation for a setting of the classic group protocol in a client that may use another one.
-    pub(crate) const CONTROLLED_BY_BROKER: &'static str =
-        "the broker controls it unless group.protocol is classic";
-
     /// Makes the value unknown, because the broker has one for the whole group (KIP-848). The log still has the client's value.
     pub(crate) fn leave_to_broker(&mut self) {
         let client_value = std::mem::replace(&mut self.value, Value::Unknown);
         self.declared = (client_value != Value::Unknown).then_some(client_value);
         self.origin = ValueOrigin::Override;
-        self.because = Some(Self::CONTROLLED_BY_BROKER);
+        self.because = Some(Because::ControlledByBroker);
     }
 
     pub(crate) fn is_controlled_by_broker(&self) -> bool {
-        self.because == Some(Self::CONTROLLED_BY_BROKER)
+        self.because == Some(Because::ControlledByBroker)
     }
 
     /// Returns the number that the client runs with, if its group protocol is classic.
@@ -126,7 +116,7 @@ impl Setting<'_> {
 
     /// Whether the value is unknown because the client was only partly read.
     pub(crate) fn is_unread(&self) -> bool {
-        self.because == Some(Self::NOT_READ)
+        self.because == Some(Because::NotRead)
     }
 
     /// Returns the index of the entry that supplies this setting, even if the client overrides its value.

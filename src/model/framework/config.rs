@@ -2,6 +2,7 @@
 
 use super::table::Framework;
 use crate::{
+    input::document::Because,
     kafka::Role,
     model::effective::{RawSetting, Refusal},
 };
@@ -97,7 +98,7 @@ pub struct Ignored {
     /// The index of the entry.
     pub entry: usize,
     /// A short explanation of why the entry is ignored.
-    pub because: &'static str,
+    pub because: Because,
 }
 
 /// The placeholder for a value that is supplied elsewhere and therefore unknown.

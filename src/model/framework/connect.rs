@@ -208,15 +208,18 @@ pub(super) fn resolve_group_member<'f>(
             _ => return None,
         };
         let differs = KeyId::named(key.name)?.definition(Client::Consumer, version)?.default != key.default;
-        let by = SetBy::Framework { because: FrameworkDefault::Worker.reason(), of: None };
+        let by = SetBy::Framework { because: FrameworkDefault::Worker.into(), of: None };
         differs.then_some(RawSetting { key: key.name, value, by })
     });
 
     // A consumer requires deserializers, which the worker does not have.
     let bytes = "org.apache.kafka.common.serialization.ByteArrayDeserializer";
     let classes = ["key.deserializer", "value.deserializer"];
-    let classes =
-        classes.map(|key| RawSetting { key, value: bytes, by: SetBy::Framework { because: "", of: None } });
+    let classes = classes.map(|key| RawSetting {
+        key,
+        value: bytes,
+        by: SetBy::Framework { because: "".into(), of: None },
+    });
 
     let explicit = client.settings.iter().filter(|setting| is_worker_key(setting.key)).copied();
     let settings: Vec<RawSetting<'f>> = defaults.chain(explicit).chain(classes).collect();

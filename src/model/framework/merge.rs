@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     base::version::{Version, VersionSet, release},
-    input::document::UNKNOWN,
+    input::document::{Because, UNKNOWN},
     kafka::{KeyId, Role, java_trim, key},
     model::effective::{RawSetting, Reason, Refusal, SetBy},
 };
@@ -146,8 +146,10 @@ impl<'f> SettingsMerger<'f> {
 
             if met.is_none() {
                 let because = match client.framework {
-                    Framework::Streams => "it depends on processing.guarantee",
-                    Framework::SourceConnector => "it depends on the worker's exactly.once.source.support",
+                    Framework::Streams => "it depends on processing.guarantee".into(),
+                    Framework::SourceConnector => {
+                        "it depends on the worker's exactly.once.source.support".into()
+                    }
                     _ => row.because,
                 };
                 self.make_unknown(row.key, because, precedence);
@@ -173,7 +175,7 @@ impl<'f> SettingsMerger<'f> {
 
     /// Marks `key` as unknown when it is uncertain whether a framework setting applies. The user's value may
     /// still take effect, so it is not reported as ignored.
-    fn make_unknown(&mut self, key: &'static str, because: &'static str, precedence: Precedence) {
+    fn make_unknown(&mut self, key: &'static str, because: Because, precedence: Precedence) {
         let only_affects_user_value =
             matches!(precedence, Precedence::Refused | Precedence::Ignored | Precedence::IgnoredEverywhere);
         if !only_affects_user_value || self.user_setting(key).is_some() {
@@ -209,7 +211,7 @@ impl<'f> SettingsMerger<'f> {
     }
 
     /// Removes the user's value for a key and records it as ignored. The framework's value is kept.
-    fn discard_user_setting(&mut self, key: &str, because: &'static str) {
+    fn discard_user_setting(&mut self, key: &str, because: Because) {
         let setting = self.slot_by_key.get(key).and_then(|index| self.slots[*index].user.take());
         self.ignored.extend(setting.and_then(|line| line.by.entry()).map(|entry| Ignored { entry, because }));
     }

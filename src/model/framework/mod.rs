@@ -28,7 +28,7 @@ pub use table::Framework;
 
 use crate::{
     base::version::{Version, VersionSet},
-    input::document::UNKNOWN,
+    input::document::{Because, UNKNOWN},
     kafka::{KeyId, Role, java_trim, key, prefix::PrefixKind},
     model::effective::{
         Effective, RawSetting, Refusal, SESSION_KEYS, SetBy, is_unknown, provider_refusals, resolve,
@@ -38,10 +38,8 @@ use config::{ExpandedTemplate, Flow, UNKNOWN_VALUE};
 use merge::SettingsMerger;
 use table::{CLIENTS, ClientSpec, ConditionState, ForwardedKeys, PrefixSpec, TEXTS, UNMEASURED};
 
-/// The explanation for a setting that a connector's client inherits from its worker's file.
-pub const BY_WORKER: &str = "the worker's file";
 /// The origin of a setting that a connector inherits from its worker.
-pub(crate) const SET_BY_WORKER: SetBy = SetBy::Framework { because: BY_WORKER, of: None };
+pub(crate) const SET_BY_WORKER: SetBy = SetBy::Framework { because: Because::WorkerFile, of: None };
 
 /// The result of applying a framework's configuration on one release.
 ///

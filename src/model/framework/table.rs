@@ -3,6 +3,7 @@
 
 use crate::{
     base::version::VersionSet,
+    input::document::Because,
     kafka::{Default, Role, Type, Validator},
 };
 
@@ -14,6 +15,7 @@ mod tables {
     };
     use crate::{
         base::version::VersionSet,
+        input::document::{Because, FrameworkDefault},
         kafka::{Default, Role, Type, Validator},
     };
     include!(concat!(env!("OUT_DIR"), "/framework_tables.rs"));
@@ -86,7 +88,7 @@ pub(super) struct SettingSpec {
     pub(super) key: &'static str,
     pub(super) value: ValueSpec,
     pub(super) releases: VersionSet,
-    pub(super) because: &'static str,
+    pub(super) because: Because,
 }
 
 /// How a framework's setting interacts with the user's. The variants are applied in this order.

@@ -121,17 +121,3 @@ fn streams_parses_replication_factor_before_processing_guarantee_up_to_2_8() {
         assert_eq!(instance.refusals[0].key_name(), Some(key), "{release}");
     }
 }
-
-#[test]
-fn the_table_words_its_defaults_as_their_type_does() {
-    use crate::input::document::FrameworkDefault;
-    let rows = include_str!("settings.tsv").lines().map(|row| row.split('\t').collect::<Vec<_>>());
-    let defaults = rows.filter(|row| row[3] == "default" && row[8].ends_with(" default"));
-    let mut sources: Vec<_> = defaults.map(|row| FrameworkDefault::of(row[8]).expect(row[8])).collect();
-    sources.sort_by_key(|source| source.reason());
-    sources.dedup();
-    assert_eq!(
-        sources,
-        [FrameworkDefault::Connect, FrameworkDefault::MirrorMaker, FrameworkDefault::Streams]
-    );
-}

@@ -3,11 +3,10 @@
 
 use super::template::Template;
 use crate::{
-    base::sort::sorted_unique,
-    base::version::Family,
+    base::{sort::sorted_unique, version::Family},
     input::{
         client::{self, Explicit, LayeredClient, UnreadSource},
-        document::Document,
+        document::{Because, Document},
     },
     kafka::{KeyId, Role, Value, family::keys::sarama, key},
     model::effective::{Acknowledged, Certainty, Effective, Guarantees, Reason, Refusal, SetBy, Setting},
@@ -49,7 +48,7 @@ pub(super) fn apply_optional_transactional_id(
         if without.value(setting.definition.key).map(Value::to_string) != Some(setting.value.to_string()) {
             setting.value = Value::Unknown;
             setting.declared = None;
-            setting.because = Some(Setting::OPTIONAL_ID);
+            setting.because = Some(Because::OptionalId);
         }
     }
     // The Java client rejects a conflicting setting whenever its map has the key, even with a null value.
@@ -151,7 +150,7 @@ pub(super) fn mark_overridable<'a>(setting: &mut Setting<'a>, overridable: &mut 
     if !matches!(setting.by, Some(SetBy::Entry(_))) {
         setting.value = Value::Unknown;
         setting.declared = None;
-        setting.because = Some(Setting::NOT_READ);
+        setting.because = Some(Because::NotRead);
     }
 }
 

@@ -3,7 +3,10 @@
 use super::{client::ResolvedClient, startup::parse_failure};
 use crate::{
     base::version::Family,
-    input::client::{ClientLayer, FileSpan, Override},
+    input::{
+        client::{ClientLayer, FileSpan, Override},
+        document::Because,
+    },
     kafka::{DeliveryGuarantee, KeyId, Value, family::property, key, rules_out_idempotence},
     model::effective::{
         Acknowledged, Certainty, Effective, Reads, SetBy, Setting, StartupVerdict, ValueOrigin,
@@ -55,7 +58,7 @@ impl DeliveryGuarantee {
 }
 
 /// The reason why a guarantee is unknown although the settings ask for it.
-pub(crate) const FAILS_TO_START: &str = "the client fails to start";
+const FAILS_TO_START: &str = "the client fails to start";
 
 /// Whether a client meets a guarantee or requirement, and the setting responsible.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -84,6 +87,8 @@ pub(crate) enum Basis {
     Default,
     /// The key has no value.
     NotSet,
+    /// The guarantee would hold, but the client fails to start.
+    FailsToStart,
     /// The value is unknown, or something other than the value decides.
     Other,
 }
@@ -207,7 +212,7 @@ impl ResolvedClient<'_> {
                 entry: None,
                 value: None,
                 because: because.into(),
-                basis: Basis::Other,
+                basis: if syntax_error.is_some() { Basis::Other } else { Basis::FailsToStart },
             };
         }
 
@@ -357,12 +362,12 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
     }
 
     if let Some(SetBy::Framework { because, .. }) = setting.by {
-        return assigned(because);
+        return assigned(because.text());
     }
     if let Some(because) = setting.because
         && client.version.family().is_go()
     {
-        return assigned(because);
+        return assigned(because.text());
     }
 
     if !is_decided {
@@ -376,7 +381,7 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
     if let Some(because) = setting.because
         && (setting.origin == ValueOrigin::Override || setting.declared.is_some())
     {
-        return assigned(because);
+        return assigned(because.text());
     }
     if matches!(setting.by, Some(SetBy::Entry(_))) {
         return (Basis::Assigned, format!("{name}={value}"));
@@ -395,10 +400,10 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
 fn describe_unknown_value(setting: &Setting<'_>, client: &Effective<'_>) -> String {
     let name = setting.definition.key.name();
     match (setting.by, setting.because) {
-        (_, Some(because @ Setting::CONTROLLED_BY_BROKER)) => because.into(),
-        (_, Some(Setting::SET_AT_RUN_TIME)) => format!("{name} is set at run time"),
-        (_, Some(because)) if because == Setting::OPTIONAL_ID || client.version.family().is_go() => {
-            because.into()
+        (_, Some(because @ Because::ControlledByBroker)) => because.to_string(),
+        (_, Some(Because::SetAtRunTime)) => format!("{name} is set at run time"),
+        (_, Some(because)) if because == Because::OptionalId || client.version.family().is_go() => {
+            because.to_string()
         }
         (Some(SetBy::Framework { because, .. }), _) | (None, Some(because)) => {
             format!("{name} is unknown ({because})")

@@ -30,7 +30,7 @@ pub use config::ClientConfig;
 pub(crate) use counterparts::take_known_matches;
 pub(crate) use counterparts::{PairedBy, PairingKey, pair_clients};
 pub(crate) use fragment::{is_complete, section_prefix};
-pub(crate) use guarantee::{Basis, FAILS_TO_START, GuaranteeStatus};
+pub(crate) use guarantee::{Basis, GuaranteeStatus};
 pub(crate) use pairing::Closeness;
 pub(crate) use settings::ClientSettings;
 pub use settings::settings_on_release;

@@ -56,7 +56,7 @@ impl<'a> ClientSettings<'a> {
     pub(crate) fn resolve_known_settings(&self, version: Version, complete: bool) -> Option<Effective<'a>> {
         let mut settings = settings_on_release(self.document, &self.explicit, version);
         if complete && is_built_by_framework(self.document) {
-            let by = SetBy::Framework { because: FrameworkDefault::Serializer.reason(), of: None };
+            let by = SetBy::Framework { because: FrameworkDefault::Serializer.into(), of: None };
             let keys =
                 SERIALIZERS.iter().filter(|key| self.role.client().is_some_and(|of| key.is_known_to(of)));
             settings.to_mut().splice(..0, keys.map(|key| RawSetting { key: key.name(), value: UNKNOWN, by }));

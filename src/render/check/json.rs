@@ -300,7 +300,7 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
     };
     let not_checked = report.not_checked.iter().map(|file| NotCheckedJson {
         path: &file.path,
-        kind: file.kind,
+        kind: file.kind.name(),
         because: &file.because,
     });
 

@@ -20,7 +20,6 @@ use crate::{
     },
     input::client::{EvidenceLevel, Inference},
     kafka::{DeliveryGuarantee, DeliveryUse, key},
-    model::resolve::FAILS_TO_START,
 };
 
 /// The maximum number of losses that one message spells out.
@@ -74,7 +73,7 @@ fn follows_from(failure: &Finding, finding: &Finding, facts: &Shortfall) -> bool
 
 /// Whether a requirement is unproved only because its declared clients fail to start.
 fn is_of_stopped_clients(facts: &Shortfall) -> bool {
-    facts.scope.is_some() && facts.requirement.as_ref().is_some_and(|unmet| unmet.cause == FAILS_TO_START)
+    facts.scope.is_some() && facts.fails_to_start
 }
 
 /// Returns the mistakes that have several findings. A mistake whose findings are all lost guarantees is omitted.

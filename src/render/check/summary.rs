@@ -4,10 +4,13 @@ use std::collections::{BTreeSet, HashSet};
 
 use super::exceptions::count_suppressed;
 use crate::{
-    analysis::finding::{Finding, Severity},
-    analysis::report::{NotChecked, Report, ReportedFile},
-    analysis::suppress::SuppressedBy,
+    analysis::{
+        finding::{Finding, Severity},
+        report::{Report, ReportedFile},
+        suppress::SuppressedBy,
+    },
     base::version::VersionSet,
+    input::document::GapKind,
     render::{format_releases, join_and, pluralize},
 };
 
@@ -66,7 +69,7 @@ pub(super) fn format_counts<'a>(findings: impl Iterator<Item = &'a Finding>) -> 
 
 /// Returns the report's files, except unread ones that are listed only because a finding points at them.
 fn checked_files(report: &Report) -> impl Iterator<Item = &ReportedFile> {
-    let too_old = report.not_checked.iter().filter(|gap| gap.kind == NotChecked::OLD_CLIENT);
+    let too_old = report.not_checked.iter().filter(|gap| gap.kind == GapKind::OLD_CLIENT);
     let too_old: HashSet<&str> = too_old.map(|gap| gap.path.as_str()).collect();
     report.files.iter().filter(move |file| !file.roles.is_empty() && !too_old.contains(file.source().name()))
 }

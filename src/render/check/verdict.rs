@@ -360,7 +360,7 @@ fn unknown_role_note(report: &Report) -> Option<String> {
 
 /// Names the options that help with a report's gaps.
 fn gap_options(report: &Report) -> &'static str {
-    let needs_rendering = report.not_checked.iter().any(NotChecked::needs_rendering);
+    let needs_rendering = report.not_checked.iter().any(|gap| gap.needs_rendering);
     if needs_rendering {
         "--render to check charts and overlays, or -v for details"
     } else {

@@ -5,12 +5,16 @@ use super::{
     report::{bootstrap_hosts, redacted_declared_value, redacted_value, refusal_rule, value_reason},
 };
 use crate::{
-    base::placeholder,
-    base::version::{Version, VersionSet},
-    input::client,
+    base::{
+        placeholder,
+        version::{Version, VersionSet},
+    },
+    input::{client, document::Because},
     kafka::{Default, Definition, Role, Value, key},
-    model::effective::{Certainty, Effective, Reason, Setting, StartupVerdict, ValueOrigin},
-    model::resolve::{overridden_values, section_prefix},
+    model::{
+        effective::{Certainty, Effective, Reason, Setting, StartupVerdict, ValueOrigin},
+        resolve::{overridden_values, section_prefix},
+    },
     render::{escaped, key_filter::KeyFilter},
 };
 
@@ -144,7 +148,7 @@ fn origin_relative_to(
     setting: &Setting<'_>,
 ) -> String {
     if setting.is_unread() {
-        return Setting::NOT_READ.into();
+        return Because::NotRead.to_string();
     }
 
     let version = effective.version;
@@ -187,7 +191,7 @@ fn placeholder_suffix(client: &ClientOfFile<'_>, setting: &Setting<'_>) -> Optio
     let text = client.document.text(client.document.entry(setting.entry()?).value_span);
     let name = placeholder::body(text.trim_matches(['"', '\'', ' ']))?;
     let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-'));
-    (setting.because == Some(Setting::SET_AT_RUN_TIME) && is_name && !setting.definition.is_secret())
+    (setting.because == Some(Because::SetAtRunTime) && is_name && !setting.definition.is_secret())
         .then(|| format!(": ${{{name}}}"))
 }
 

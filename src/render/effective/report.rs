@@ -4,11 +4,13 @@
 use crate::{
     analysis::rule::{Rule, rule, rule_for_refusal},
     base::version::{Version, VersionSet},
-    input::document::Document,
+    input::document::{Because, Document},
     kafka::{Default, KeyId, Role, Value, key, redacted},
-    model::effective::{Effective, Reason, Refusal, Setting},
-    model::framework::{FrameworkClientName, Ignored},
-    model::resolve::fatal_problem,
+    model::{
+        effective::{Effective, Reason, Refusal, Setting},
+        framework::{FrameworkClientName, Ignored},
+        resolve::fatal_problem,
+    },
 };
 
 /// The result of `ackward effective`: one entry for each client of each file.
@@ -192,7 +194,7 @@ fn redact_unless_null(setting: &Setting<'_>, value: &Value<'_>, text: String) ->
 
 /// Returns the reason why a value is in effect or is unknown.
 pub(super) fn value_reason(setting: &Setting<'_>) -> Option<&'static str> {
-    setting.because.or(match (&setting.value, setting.entry()) {
+    setting.because.map(Because::text).or(match (&setting.value, setting.entry()) {
         (Value::Unknown, None) if setting.definition.default == Default::Required => {
             Some("required, but not set here")
         }

@@ -81,7 +81,11 @@ fn the_default_bug_explains_only_the_default_of_an_affected_release() {
         ("3.0.1", "acks=1", Some("disabled by acks=1")),
     ] {
         let because = producer(release, settings).setting(key::ENABLE_IDEMPOTENCE).unwrap().because;
-        assert_eq!(because, expected, "{settings} on {release}");
+        assert_eq!(
+            because.map(|because| because.to_string()).as_deref(),
+            expected,
+            "{settings} on {release}"
+        );
     }
 }
 

@@ -201,7 +201,11 @@ fn the_warning_lists_every_cause_and_its_remedies_restore_idempotence() {
                 let because = client.setting(key::ENABLE_IDEMPOTENCE).unwrap().because.expect(&context);
                 for (cause, is_present) in real.causes(release) {
                     let cause = if cause == IN_FLIGHT { "in flight" } else { cause };
-                    assert_eq!(because.contains(cause), is_present, "`effective` on {context}: {because}");
+                    assert_eq!(
+                        because.to_string().contains(cause),
+                        is_present,
+                        "`effective` on {context}: {because}"
+                    );
                 }
                 let corrected = apply_help(finding.help().as_deref().unwrap(), real.scenario.clone());
                 assert_eq!(

@@ -11,7 +11,10 @@ use crate::{
         rows::listing::{ResolvablePart, UNKNOWN_ROLE},
         rule::{evaluation::Evaluation, options::Options, policy, target::CheckTarget},
     },
-    input::{client::EvidenceLevel, document::Gap},
+    input::{
+        client::EvidenceLevel,
+        document::{Gap, GapKind},
+    },
     kafka::DeliveryGuarantee,
     model::resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
 };
@@ -93,7 +96,7 @@ fn check_part(
         let first = document.entries().next().map(|entry| entry.span());
         let finding = requirement.unverified_finding(
             file,
-            &Gap { span: first, ..Gap::new("role", "unknown roles", UNKNOWN_ROLE) },
+            &Gap { span: first, ..Gap::new(GapKind::ROLE, "unknown roles", UNKNOWN_ROLE) },
             Some(part.key(None)),
         );
         findings.extend(finding.map(|finding| Finding { clients: part.input.releases, ..finding }));

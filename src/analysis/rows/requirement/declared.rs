@@ -17,7 +17,7 @@ use crate::{
     input::{
         client::LayeredClient,
         config_source::is_application_file,
-        document::{Document, Gap, ServiceName},
+        document::{Document, Gap, GapKind, ServiceName},
     },
     kafka::{DeliveryGuarantee, KeyId, Role},
     model::effective::Effective,
@@ -163,9 +163,9 @@ impl Requirement {
         }
 
         let details = self.message_details(crate::base::text::join_and(&conditions), "client", &gap.reason);
-        let variant = if gap.kind == Gap::FAILED_RENDER {
+        let variant = if gap.kind == GapKind::FAILED_RENDER {
             Variant::FailedRender
-        } else if gap.reason.contains(Gap::RENDER_HINT) {
+        } else if gap.needs_rendering {
             Variant::UnreadTemplate
         } else {
             Variant::Unread

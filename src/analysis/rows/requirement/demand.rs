@@ -219,7 +219,7 @@ impl DemandCheck<'_> {
         part: &ResolvablePart<'_>,
     ) -> Finding {
         let Self { requirement, condition, .. } = *self;
-        let Unmet { status: GuaranteeStatus { holds, key, entry, because, .. }, variant, .. } = unmet;
+        let Unmet { status: GuaranteeStatus { holds, key, entry, because, basis, .. }, variant, .. } = unmet;
         let file = part.input.id;
         let role = client.effective.role;
         let caveat = self.caveat(client);
@@ -272,6 +272,7 @@ impl DemandCheck<'_> {
         let shortfall = Shortfall {
             is_set: entry.is_some(),
             is_certain: holds.is_some(),
+            fails_to_start: basis == Basis::FailsToStart,
             clients: vec![part.key(Some(client))],
             ..facts.caused_by(key, client.effective.setting(key), caveat.is_some())
         };

@@ -2,12 +2,13 @@
 
 use super::{condition::RequiredCondition, declared::Requirement, transactions::transactional_setting};
 use crate::{
-    analysis::finding::{Edit, FileId},
-    analysis::rows::required_edit,
-    analysis::rule::required_value::PROCESSING_GUARANTEE,
+    analysis::{
+        finding::{Edit, FileId},
+        rows::required_edit,
+        rule::required_value::PROCESSING_GUARANTEE,
+    },
     base::text::join_or,
-    input::document::FrameworkDefault,
-    input::document::NewEntry,
+    input::document::{Because, NewEntry},
     kafka::{Client, DeliveryGuarantee, KeyId, Role, Value, key, prefix::PrefixKind},
     model::{
         effective::{Certainty, SetBy},
@@ -199,7 +200,7 @@ fn try_candidate_settings(
         let entry = match setting.by {
             Some(SetBy::Entry(entry)) => Some(document.entry(entry)),
             // The framework may overwrite a new value.
-            Some(SetBy::Framework { because, .. }) if FrameworkDefault::of(because).is_none() => return None,
+            Some(SetBy::Framework { because, .. }) if !matches!(because, Because::Default(_)) => return None,
             _ => None,
         };
         let name =

@@ -146,14 +146,6 @@ impl Rule {
         std::ptr::from_ref(self).addr().wrapping_sub(RULES.as_ptr().addr()) / size_of::<Self>()
     }
 
-    /// Returns the help of a variant, if it has no placeholder.
-    pub(crate) fn plain_help(&self, variant: Variant) -> Option<&'static str> {
-        match self.texts.help?.for_variant(Some(variant))? {
-            [MessagePiece::Text(text)] => Some(text),
-            _ => None,
-        }
-    }
-
     /// Returns the documented example. It has its own table, which a build without documentation omits.
     pub(crate) fn shown_example(&self) -> Option<&'static ShownExample> {
         SHOWN_EXAMPLES[self.index()].as_ref()

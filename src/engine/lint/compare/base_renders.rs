@@ -26,7 +26,7 @@ use crate::{
         },
     },
     input::{
-        document::Gap,
+        document::{Gap, GapKind},
         overlays::{chart_copies, downloads_for},
     },
 };
@@ -109,7 +109,7 @@ impl UncomparedRenders {
             let Some(task) = pass.run.tasks.iter().chain(unread).find(is_manifest).cloned() else { continue };
             let name = &task.input.shown;
             if is_unlisted {
-                let gap = Gap::new("render", "failed renders", reason.clone());
+                let gap = Gap::new(GapKind::FAILED_RENDER, "failed renders", reason.clone());
                 pass.run.report.not_checked.push(NotChecked::new(name, gap));
             }
 

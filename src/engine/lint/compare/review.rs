@@ -15,12 +15,13 @@ use super::{
     verdict::AnswerChange,
 };
 use crate::{
-    analysis::report::{ClientChange, GateNotice, NotChecked, Report, Review},
-    analysis::suppress::{Suppressed, SuppressedBy},
-    base::sort::sorted_unique,
-    base::source::normalize_path,
-    base::text::yes_no_unknown,
+    analysis::{
+        report::{ClientChange, GateNotice, NotChecked, Report, Review},
+        suppress::{Suppressed, SuppressedBy},
+    },
+    base::{sort::sorted_unique, source::normalize_path, text::yes_no_unknown},
     engine::lint::{Lookup, pass::run::Pass, request::file_request::FileRequest},
+    input::document::GapKind,
     kafka::Role,
     workspace::git::{display_path_in, repository_root_in},
 };
@@ -155,7 +156,7 @@ fn exception_key<'a>(
 }
 
 /// Identifies a gap by its file, its kind and its reason without paths and line numbers.
-fn gap_key<'a>(gap: &'a NotChecked, renamed: &'a RenamedFiles) -> (&'a str, &'a str, String) {
+fn gap_key<'a>(gap: &'a NotChecked, renamed: &'a RenamedFiles) -> (&'a str, GapKind, String) {
     let words = gap.because.split(' ').filter(|word| !word.contains('/'));
     let reason = words.flat_map(str::chars).filter(|c| !c.is_ascii_digit()).collect();
     (renamed.get(&gap.path).unwrap_or(&gap.path), gap.kind, reason)

@@ -5,7 +5,6 @@ use std::path::Path;
 use crate::input::{
     assembly::Files,
     client::LayeredClient,
-    config_source::APPLICATION_FILES,
     layout::MAIN_RESOURCES,
     reader::{modules_named_in_text_or_path, project_modules},
 };
@@ -14,7 +13,7 @@ use crate::input::{
 pub(super) fn verify(client: &mut LayeredClient, files: &Files) {
     if client.lacks_application_files && may_have_module(client, &files.path(&client.file), files) {
         for source in client.layers.iter_mut().flat_map(|layer| &mut layer.open) {
-            source.is_outside &= source.reason != APPLICATION_FILES;
+            source.is_outside &= !source.is_application_files;
         }
     }
 }

@@ -5,12 +5,12 @@ use std::io;
 use super::loaded::{Interest, LoadedFile};
 use crate::{
     analysis::report::NotChecked,
-    base::sort::sorted_unique,
-    base::text::pluralize,
-    base::version::VersionSet,
+    base::{sort::sorted_unique, text::pluralize, version::VersionSet},
     engine::lint::{Error, Notices, ReleaseOrigin, Task, notices::Detail},
-    input::document::{Document, Gap},
-    input::reader::is_source_code,
+    input::{
+        document::{Document, Gap, GapKind},
+        reader::is_source_code,
+    },
     kafka::DeliveryUse,
     model::classify::{Classification, Kind},
 };
@@ -61,14 +61,10 @@ pub(crate) fn file_gaps(file: &LoadedFile) -> Vec<Gap> {
 /// Returns a gap that explains why no rule runs on a file with Kafka settings.
 fn reason_to_skip(task: &Task, classification: &Classification) -> Option<Gap> {
     if classification.is_checked() {
-        return Some(Gap::new(
-            NotChecked::OLD_CLIENT,
-            "unsupported old clients",
-            &*task.applied.client_because,
-        ));
+        return Some(Gap::new(GapKind::OLD_CLIENT, "unsupported old clients", &*task.applied.client_because));
     }
     let Kind::Dialect(dialect) = classification.kind else { return None };
-    Some(Gap::new(dialect.name(), dialect.title(), &classification.because))
+    Some(Gap::new(GapKind::of_format(dialect.name()), dialect.title(), &classification.because))
 }
 
 /// Returns a `Gap` for each guarantee-related setting whose value is only known at run time.

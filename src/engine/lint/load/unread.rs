@@ -8,10 +8,10 @@ use super::{
 };
 use crate::{
     base::source::Source,
-    input::document::{ClientIdentity, Document, Gap},
     input::{
         assembly::Files,
         client::{LayerSetting, LayeredClient, SettingLocation},
+        document::{ClientIdentity, Document, Gap, GapKind},
         evidence::Weakening,
         ownership::service_of,
     },
@@ -20,21 +20,21 @@ use crate::{
 
 /// The kinds of unchecked input that cannot conceal a client, because the client is either listed with an
 /// unknown value, never created, or part of an admin tool or a monitor.
-const NON_HIDING_GAP_KINDS: [&str; 6] = [
-    "unknown-value",
-    "not-loaded",
-    "expected-failure",
-    "control-center",
-    "cruise-control",
-    "schema-registry",
+const NON_HIDING_GAP_KINDS: [GapKind; 6] = [
+    GapKind::UNKNOWN_VALUE,
+    GapKind::NOT_LOADED,
+    GapKind::EXPECTED_FAILURE,
+    GapKind::of_format("control-center"),
+    GapKind::of_format("cruise-control"),
+    GapKind::of_format("schema-registry"),
 ];
 
 pub(crate) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
     let clients = || file.document.parts().iter().filter_map(Document::client);
     let mut gaps = file_gaps(file);
     gaps.retain(|gap| {
-        gap.kind != Gap::LIMIT
-            && gap.kind != "expected-failure"
+        gap.kind != GapKind::LIMIT
+            && gap.kind != GapKind::EXPECTED_FAILURE
             && !clients().any(|client| client.is_test && client.site == gap.span)
     });
     gaps
@@ -90,8 +90,9 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
         clients.filter(|client| client.is_open() && !is_unattached_weak_value(client)).collect();
     let belongs_to_listed_client = |gap: &Gap| {
         let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
-        gap.title != Gap::SHIPPERS
-            && ![Gap::TOOL, Gap::GITOPS, Gap::UNCLAIMED_VARIABLE, Gap::UNREAD_PREFIX].contains(&gap.kind)
+        !gap.kind.is_of_shipper()
+            && ![GapKind::OTHER_TOOL, GapKind::GITOPS, GapKind::UNCLAIMED_VARIABLE, GapKind::UNREAD_PREFIX]
+                .contains(&gap.kind)
             && file.is_checked()
             && open.iter().any(|client| !is_in_code || client.site == gap.span)
     };
@@ -136,5 +137,5 @@ fn is_weak_kafka_setting(setting: &LayerSetting) -> bool {
 pub(crate) fn required_unread_clients(
     file: &LoadedFile,
 ) -> impl Iterator<Item = &(Gap, Arc<ClientIdentity>)> {
-    file.unread_clients.get().into_iter().flatten().filter(|(gap, _)| gap.title != Gap::SHIPPERS)
+    file.unread_clients.get().into_iter().flatten().filter(|(gap, _)| !gap.kind.is_of_shipper())
 }

@@ -54,7 +54,7 @@ use crate::{
         },
         window::{SavedWindows, WindowFits, WindowResults},
     },
-    input::document::{ClientMetadata, Document},
+    input::document::{ClientMetadata, Document, GapKind},
     model::classify::{Dialect, Kind},
 };
 
@@ -243,7 +243,7 @@ impl Pass {
     }
 
     /// Returns the path and the kind of each gap.
-    pub(crate) fn gap_kinds(&self) -> HashSet<(String, &'static str)> {
+    pub(crate) fn gap_kinds(&self) -> HashSet<(String, GapKind)> {
         self.skipped.not_checked.iter().map(|gap| (gap.path.clone(), gap.kind)).collect()
     }
 
@@ -330,6 +330,7 @@ impl Pass {
         for gap in &mut self.skipped.not_checked {
             if let Some(file) = inventory.named(&gap.path) {
                 gap.because = renders.reword(&gap.because, &file.document);
+                gap.needs_rendering = false;
             }
         }
         self.skipped.not_checked.extend(locations::gaps(inventory));

@@ -7,7 +7,10 @@ use crate::{
     engine::lint::{
         Error, load::inventory::Inventory, request::lookup::Lookup, rules::gate::has_requirements,
     },
-    input::{document::Gap, layout::MAX_DIRECTORIES_ELSEWHERE},
+    input::{
+        document::{Gap, GapKind},
+        layout::MAX_DIRECTORIES_ELSEWHERE,
+    },
 };
 
 /// Returns a gap if the search stopped early. Fails instead if the run must prove something, because a file that was
@@ -25,5 +28,5 @@ pub(super) fn report(inventory: &Inventory, lookup: &Lookup) -> Result<Option<No
     if lookup.fails_on_unchecked(&file.task.applied.project) || has_requirements(inventory, lookup) {
         return Err(Error::Read { path: file.name().into(), error: io::Error::other(reason) });
     }
-    Ok(Some(NotChecked::new(file.name(), Gap::new("search", "stopped searches", reason))))
+    Ok(Some(NotChecked::new(file.name(), Gap::new(GapKind::SEARCH, "stopped searches", reason))))
 }

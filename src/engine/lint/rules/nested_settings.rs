@@ -22,7 +22,7 @@ use crate::{
             release_spec::ReleaseSpec,
         },
     },
-    input::document::{Document, Gap},
+    input::document::{Document, Gap, GapKind},
     model::classify::{classify, classify_as},
     workspace::{
         build_files::bindings::release_of,
@@ -50,7 +50,7 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<Finding> {
     let hidden = requirements.iter().filter_map(|requirement| {
         let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;
         let reason = format!("{} changes its role from `{lost}`", applied.project.layers[0].shown);
-        let finding = requirement.unverified_finding(id, &Gap { span, role: Some(lost), ..Gap::new("role", "changed roles", reason) }, None)?;
+        let finding = requirement.unverified_finding(id, &Gap { span, role: Some(lost), ..Gap::new(GapKind::ROLE, "changed roles", reason) }, None)?;
         let help = "give the file the same `role` in the nested ackward.toml and in the one that has the requirement";
         Some(Finding { advice: Advice::new(help), ..finding })
     });

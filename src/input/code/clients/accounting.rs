@@ -7,18 +7,17 @@ use foldhash::{HashMap, HashSet};
 use super::scan::{Evaluations, ScannedFile};
 use crate::{
     base::source::{Source, Span},
-    input::code::{
-        ir::{CompilationUnit, Site},
-        keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
-        module::Module,
-        site::{CodeClient, KeyForm, Location, Write},
+    input::{
+        code::{
+            ir::{CompilationUnit, Site},
+            keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
+            module::Module,
+            site::{CodeClient, KeyForm, Location, Write},
+        },
+        document::{Gap, GapKind},
     },
-    input::document::Gap,
     kafka::{Client, KeyId, Role},
 };
-
-/// The kind of gap for a client whose keys are not all known.
-pub(super) const UNRESOLVED: &str = "unresolved-client";
 
 /// The other modules whose clients may use this module's code.
 pub(super) struct Dependents {
@@ -248,7 +247,7 @@ fn overridden_site_gap(
     let reason = format!("{} may replace this value of {key}", client.target.library);
     Some((
         unit.source.clone(),
-        Gap { has_row: false, ..Gap::new("source-code", "source code", reason).at(site.span) },
+        Gap { has_row: false, ..Gap::new(GapKind::SOURCE_CODE, "source code", reason).at(site.span) },
     ))
 }
 
@@ -263,7 +262,7 @@ fn spans_by_file<'a>(locations: impl Iterator<Item = &'a Location>) -> HashMap<&
 pub(super) fn unresolved_client_gap(site: &Location, reason: &str) -> (Source, Gap) {
     (
         site.source.clone(),
-        Gap::new(UNRESOLVED, "clients configured at run time", reason).at(site.callee_span()),
+        Gap::new(GapKind::UNRESOLVED_CLIENT, "clients configured at run time", reason).at(site.callee_span()),
     )
 }
 
@@ -281,7 +280,7 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
             // Near a syntax error, the setting may be the only sign of any other client.
             role: if site.error.is_none() { role_of_setting(key) } else { None },
             is_address: key == BOOTSTRAP_SERVERS && site.error.is_none() && !imports_unknown_client(unit),
-            ..Gap::new("source-code", "source code", format!("{key} is set {cause}")).at(site.span)
+            ..Gap::new(GapKind::SOURCE_CODE, "source code", format!("{key} is set {cause}")).at(site.span)
         },
         None => {
             unresolved_client_gap(

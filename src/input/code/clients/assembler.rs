@@ -23,24 +23,28 @@ use super::{
     variation::Variations,
 };
 use crate::{
-    base::sort::sorted_unique,
-    base::source::{Source, file_name},
-    input::application::{Application, Scenario, unconfigured_clients},
-    input::assembly::{Assembler, Assembly, Files},
-    input::client::{BranchVariation, ClientLayer, Inference, LayeredClient},
-    input::code::{
-        build::ModuleListing,
-        jvm::{ALPAKKA, FLINK, SPRING},
-        languages::front_end,
-        module::Module,
-        site::CodeClient,
+    base::{
+        sort::sorted_unique,
+        source::{Source, file_name},
     },
-    input::document::Gap,
-    input::flink::{
-        job_directories,
-        prefixes::{SinksByPrefix, report_shared_prefixes},
+    input::{
+        application::{Application, Scenario, unconfigured_clients},
+        assembly::{Assembler, Assembly, Files},
+        client::{BranchVariation, ClientLayer, Inference, LayeredClient},
+        code::{
+            build::ModuleListing,
+            jvm::{ALPAKKA, FLINK, SPRING},
+            languages::front_end,
+            module::Module,
+            site::CodeClient,
+        },
+        document::{Gap, GapKind},
+        flink::{
+            job_directories,
+            prefixes::{SinksByPrefix, report_shared_prefixes},
+        },
+        layout::{is_source_tree, source_root},
     },
-    input::layout::{is_source_tree, source_root},
 };
 
 /// The assembler for clients that are configured in source code. It processes one module at a time.
@@ -192,7 +196,7 @@ fn assemble_module(
     for (scanned, code, variations) in branches {
         if scanned.file.is_test && code.expects_failure {
             let gap = Gap::new(
-                "expected-failure",
+                GapKind::EXPECTED_FAILURE,
                 "tests that expect an exception",
                 "the test expects an exception",
             );

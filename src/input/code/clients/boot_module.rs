@@ -7,7 +7,7 @@ use crate::{
     input::{
         assembly::Files,
         client::{Caveat, CaveatEffect, LayeredClient},
-        document::{ClientKind, Gap, Host},
+        document::{ClientKind, Gap, GapKind, Host},
         layout::{Dependencies, Dependency, MAIN_RESOURCES, applications_of, module_of},
     },
     kafka::DeliveryGuarantee,
@@ -40,7 +40,7 @@ pub(super) fn mark_missing_kafka_module(
         client.caveats.extend(caveats.clone());
         let gap = Gap {
             has_row: false,
-            ..Gap::new("framework-client", "clients that need spring-boot-starter-kafka", &*reason)
+            ..Gap::new(GapKind::FRAMEWORK_CLIENT, "clients that need spring-boot-starter-kafka", &*reason)
         };
         client.gaps.extend(client.site.map(|site| gap.at(site)));
     }

@@ -6,23 +6,23 @@ use std::path::Path;
 
 use foldhash::HashSet;
 
-use super::{
-    accounting::UNRESOLVED,
-    assembler::{module_clients, module_root},
-};
+use super::assembler::{module_clients, module_root};
 use crate::{
     base::source::Source,
-    input::assembly::Files,
-    input::client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
-    input::code::{constants, module::Module, source_file::SourceFile},
-    input::config_source::{is_application_file, known_text},
-    input::evidence::{
-        access::{Access, KeyConstant, accesses_to_constant, accesses_to_key, declares},
-        code_with, has_outside_comments,
-        lookups::{LOGIN_PROPERTY, supplies_login},
-        without_comments,
+    input::{
+        assembly::Files,
+        client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
+        code::{constants, module::Module, source_file::SourceFile},
+        config_source::{is_application_file, known_text},
+        document::GapKind,
+        evidence::{
+            access::{Access, KeyConstant, accesses_to_constant, accesses_to_key, declares},
+            code_with, has_outside_comments,
+            lookups::{LOGIN_PROPERTY, supplies_login},
+            without_comments,
+        },
+        layout::{is_source_tree, is_test_code},
     },
-    input::layout::{is_source_tree, is_test_code},
     kafka::Role,
 };
 
@@ -92,7 +92,10 @@ impl CompletingCode {
         let module = files.cached(&root, || ModuleSources(Module::read(&root, files).sources));
 
         let is_unresolved = |source: &Source| {
-            code.assembly.gaps.iter().any(|(at, gap)| gap.kind == UNRESOLVED && at.name() == source.name())
+            code.assembly
+                .gaps
+                .iter()
+                .any(|(at, gap)| gap.kind == GapKind::UNRESOLVED_CLIENT && at.name() == source.name())
         };
         let injects = |source: &Source| {
             is_application_file(file.file_name()) && has_outside_comments(source, &["@Value("])

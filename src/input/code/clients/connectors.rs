@@ -64,7 +64,7 @@ fn check_flink_source(client: &mut LayeredClient, code: &CodeClient) {
         };
         match (&write.value.runtime_type, write.value.known_text()) {
             (Some(RuntimeType::Boolean | RuntimeType::Class), _) => {
-                let reason = FrameworkDefault::FlinkBuilder.reason();
+                let reason = FrameworkDefault::FlinkBuilder;
                 client.layers.push(ClientLayer::new([LayerSetting::from_framework(
                     key,
                     LayerValue::from(default),

@@ -3,7 +3,6 @@
 use std::path::{Path, PathBuf};
 
 use super::{
-    accounting::UNRESOLVED,
     adjust::{PrefixCheck, adjust_clients, is_listener_consumer},
     assembler::{ModuleClients, assemble_scanned, module_clients, module_root},
     boot_module::mark_missing_kafka_module,
@@ -12,16 +11,20 @@ use super::{
     scan::scan,
 };
 use crate::{
-    base::sort::sorted_unique,
-    base::source::{file_name, normalize_path},
-    input::application::{Application, Applications, file_with_both_kinds_of_keys},
-    input::assembly::{Assembler, Assembly, Files},
-    input::client::{LayerSetting, LayeredClient},
-    input::code::{languages::front_end, module::Module},
-    input::config_source::is_application_file,
-    input::document::{ClientKind, Gap},
-    input::layout::MAIN_RESOURCES,
-    input::spring::RequestedClients,
+    base::{
+        sort::sorted_unique,
+        source::{file_name, normalize_path},
+    },
+    input::{
+        application::{Application, Applications, file_with_both_kinds_of_keys},
+        assembly::{Assembler, Assembly, Files},
+        client::{LayerSetting, LayeredClient},
+        code::{languages::front_end, module::Module},
+        config_source::is_application_file,
+        document::{ClientKind, Gap, GapKind},
+        layout::MAIN_RESOURCES,
+        spring::RequestedClients,
+    },
     kafka::Role,
 };
 
@@ -77,7 +80,8 @@ impl Assembler for ApplicationsWithCode {
                     "the listener's properties are not checked, because no file configures a consumer";
                 (
                     at.source().clone(),
-                    Gap::new(UNRESOLVED, "clients configured at run time", reason).at(at.value_span),
+                    Gap::new(GapKind::UNRESOLVED_CLIENT, "clients configured at run time", reason)
+                        .at(at.value_span),
                 )
             });
             assembly.gaps.extend(unchecked);

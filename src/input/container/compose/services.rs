@@ -13,12 +13,14 @@ use super::{
 };
 use crate::{
     base::sort::sorted_unique,
-    input::container::{
-        Node, Part,
-        environment::ContainerSpec,
-        neighbours::{Companion, Neighbours},
+    input::{
+        container::{
+            Node, Part,
+            environment::ContainerSpec,
+            neighbours::{Companion, Neighbours},
+        },
+        document::{ClientKind, GapKind},
     },
-    input::document::{ClientKind, Gap},
 };
 
 pub(in crate::input::container) fn read_compose_services<'a>(
@@ -92,7 +94,7 @@ pub(in crate::input::container) fn read_compose_services<'a>(
 
     if let Some(first) = parts.iter_mut().find(|part| !part.is_checked_elsewhere) {
         let unreported = includes.gaps.iter().filter(|gap| {
-            gap.kind == Gap::LIMIT || first.gaps.iter().all(|reported| reported.reason != gap.reason)
+            gap.kind == GapKind::LIMIT || first.gaps.iter().all(|reported| reported.reason != gap.reason)
         });
         first.gaps.extend(unreported.cloned().collect::<Vec<_>>());
     }

@@ -77,7 +77,7 @@ pub(super) fn apply_start_script(image: Image, environment: &ContainerEnv, worke
         worker.add_default(FrameworkSetting::new(
             key,
             value,
-            FrameworkDefault::DebeziumImage.reason(),
+            FrameworkDefault::DebeziumImage,
             VersionSet::ALL,
         ));
     }

@@ -7,19 +7,23 @@ use std::{
 
 use super::{entrypoint, images::Image, tags};
 use crate::{
-    base::source::{Source, Span},
-    base::version::VersionSet,
-    input::client::{Problem, Workload},
-    input::container::mounts::is_application_file,
-    input::container::{
-        LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part, SETTING_ARGUMENTS,
-        env_var::{ContainerEnv, EnvLayer, EnvVar},
-        is_properties,
-        module_link::{arguments, has_unknown_options, is_setting_name},
-        resources::overridden_keys,
+    base::{
+        source::{Source, Span},
+        version::VersionSet,
     },
-    input::document::{ClientKind, FrameworkSetting, Gap, UNKNOWN},
-    input::properties,
+    input::{
+        client::{Problem, Workload},
+        container::{
+            LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part, SETTING_ARGUMENTS,
+            env_var::{ContainerEnv, EnvLayer, EnvVar},
+            is_properties,
+            module_link::{arguments, has_unknown_options, is_setting_name},
+            mounts::is_application_file,
+            resources::overridden_keys,
+        },
+        document::{ClientKind, FrameworkSetting, Gap, GapKind, UNKNOWN},
+        properties,
+    },
 };
 
 /// The prefixes of variables that configure the clients of an application.
@@ -305,8 +309,10 @@ impl ContainerSpec {
 
     fn build_part<'a>(&self, reader: ClientKind, environment: ContainerEnv) -> Part<'a> {
         let unread = environment.layers.iter().filter_map(|layer| Some(layer.open.clone()?.reason));
-        let gap =
-            |reason| Gap { span: self.site, ..Gap::new("environment", "environment variables", reason) };
+        let gap = |reason| Gap {
+            span: self.site,
+            ..Gap::new(GapKind::ENVIRONMENT, "environment variables", reason)
+        };
         let mut part = Part {
             name: self.workload.as_ref().and_then(Workload::client_prefix),
             workload: self.workload.clone(),

@@ -62,7 +62,7 @@ fn override_setting(part: &mut Part<'_>, key: String, value: &'static str) {
 /// Adds the defaults of a `KafkaConnect`, or reports the fields that its API requires.
 pub(super) fn apply_operator_defaults(worker: &mut Part<'_>, spec: &Node<'_>, is_v1: bool) {
     let default = |key: &'static str, value: &'static str| {
-        FrameworkSetting::new(key, value, FrameworkDefault::Strimzi.reason(), VersionSet::ALL)
+        FrameworkSetting::new(key, value, FrameworkDefault::Strimzi, VersionSet::ALL)
     };
     if !is_v1 {
         for (_, key, value) in IDENTITY_FIELDS {

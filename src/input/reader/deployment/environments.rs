@@ -11,16 +11,15 @@ use super::{
     parse::deployment,
     project_tree::ProjectTree,
 };
-use crate::input::client::{FileSpan, LayerSetting};
 #[cfg(feature = "tree-sitter")]
 use crate::input::code;
 use crate::input::{
     application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
     assembly::{Assembly, Files},
-    client::LayeredClient,
+    client::{FileSpan, LayerSetting, LayeredClient},
     config_source::EXTENSIONS,
     container::{Deployment, report_shared_ids},
-    document::{ContainerId, Gap},
+    document::{ContainerId, Gap, GapKind},
     layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
     yaml,
 };
@@ -47,7 +46,7 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
     for path in manifests(module, files) {
         if has_syntax_error(&path, files) {
             let gap = Gap::new(
-                "other-syntax",
+                GapKind::OTHER_SYNTAX,
                 "unsupported formats",
                 "a syntax error may hide the variables of a module's container",
             );

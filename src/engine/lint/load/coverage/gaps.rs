@@ -12,7 +12,7 @@ use crate::{
     engine::lint::load::{loaded::LoadedFile, overrides::is_timeout, skipped::file_gaps},
     input::{
         assembly::Files,
-        document::Gap,
+        document::{Gap, GapKind},
         evidence::{Evidence, LibraryUse, Spelling, Subject, Support},
         layout::FileType,
         overlays::charts_around,
@@ -167,7 +167,7 @@ impl FileGaps {
         if let Some(gap) = whole
             && self.has_evidence
             && !file.document.gaps().contains(&gap)
-            && (pieces.iter().copied().any(is_tool) || gap.kind == "template")
+            && (pieces.iter().copied().any(is_tool) || gap.kind == GapKind::TEMPLATE)
         {
             self.added.push(gap);
         }
@@ -259,22 +259,18 @@ fn whole_file_gap(file: &LoadedFile, cache: &Files) -> Option<Gap> {
     let gap = file_gaps(file).into_iter().find(|gap| gap.span.is_none())?;
     let is_in_chart = dialect == Dialect::Template
         && charts_around(&cache.path(file.document.source()), cache).next().is_some();
-    Some(if is_in_chart {
-        Gap { reason: format!("{}; {}", gap.reason, Gap::RENDER_HINT), ..gap }
-    } else {
-        gap
-    })
+    Some(if is_in_chart { gap.until_rendered() } else { gap })
 }
 
 /// Returns the kind of gap, its title and a description for a file in a known format that has no reader.
-fn unsupported_format(file: &LoadedFile) -> Option<(&'static str, &'static str, &'static str)> {
+fn unsupported_format(file: &LoadedFile) -> Option<(GapKind, &'static str, &'static str)> {
     let is_unparsed = file.document.entries().len() == 0;
     match FileType::of(file.document.source().file_name()) {
-        FileType::SourceCode => Some(("source-code", "source code", "source code")),
-        FileType::Script => Some(("script", "scripts", "a script")),
-        FileType::Template if is_unparsed => Some(("template", "templates", "a template")),
+        FileType::SourceCode => Some((GapKind::SOURCE_CODE, "source code", "source code")),
+        FileType::Script => Some((GapKind::SCRIPT, "scripts", "a script")),
+        FileType::Template if is_unparsed => Some((GapKind::TEMPLATE, "templates", "a template")),
         FileType::OtherConfiguration if is_unparsed => {
-            Some(("other-syntax", "unsupported formats", "an unsupported format"))
+            Some((GapKind::OTHER_SYNTAX, "unsupported formats", "an unsupported format"))
         }
         _ => None,
     }
@@ -294,7 +290,7 @@ fn library_name(LibraryUse { package, library, .. }: &LibraryUse) -> String {
 }
 
 fn in_code(reason: String) -> Gap {
-    Gap::new("source-code", "source code", reason)
+    Gap::new(GapKind::SOURCE_CODE, "source code", reason)
 }
 
 /// Describes code that uses a Kafka library, although no reader found its client.
@@ -302,7 +298,7 @@ fn describe_use(used: &LibraryUse, evidence: &Evidence, file: &LoadedFile) -> Ga
     let client = evidence.role.map_or("client", Role::name);
     let unresolved = |subject: String| {
         let reason = format!("no application or file configures the {subject}");
-        Gap::new("unresolved-client", "clients configured at run time", reason)
+        Gap::new(GapKind::UNRESOLVED_CLIENT, "clients configured at run time", reason)
     };
     if evidence.is_topology() {
         return unresolved(format!("Streams topology of this {}", used.name));
@@ -326,9 +322,9 @@ fn describe_address(spelling: Spelling, evidence: &Evidence, file: &LoadedFile) 
     let subject = if evidence.section.is_container { "a container" } else { "the file" };
     let reason = format!("{subject} has a broker's address, but no client is known to use it");
     if is_resource(file) || !matches!(spelling, Spelling::Variable | Spelling::FrameworkVariable) {
-        Gap::new(Gap::TOOL, "clients of other tools", reason)
+        Gap::new(GapKind::OTHER_TOOL, "clients of other tools", reason)
     } else {
-        Gap::new("environment", "environment variables", reason)
+        Gap::new(GapKind::ENVIRONMENT, "environment variables", reason)
     }
 }
 
@@ -344,22 +340,22 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
 
     match (&evidence.subject, unsupported_format(file)) {
         (Subject::Tool(tool), _) if tool.is_of_framework() => Gap::new(
-            "framework-client",
+            GapKind::FRAMEWORK_CLIENT,
             "clients of frameworks",
             format!("this creates {} {client}, whose settings are not read", tool.name),
         ),
         (Subject::Tool(tool), _) => {
             let reason = format!("{} {client} settings are not read; {REVIEW}", tool.name);
             if tool.name == "Logstash" {
-                Gap::new("logstash", Gap::SHIPPERS, reason)
+                Gap::new(GapKind::LOGSTASH, "log shippers", reason)
             } else if tool.is_shipper() {
-                Gap::new("log-shipper", Gap::SHIPPERS, reason)
+                Gap::new(GapKind::LOG_SHIPPER, "log shippers", reason)
             } else {
-                Gap::new(Gap::TOOL, "clients of other tools", reason)
+                Gap::new(GapKind::OTHER_TOOL, "clients of other tools", reason)
             }
         }
         (Subject::Override { tool, command }, _) => Gap::new(
-            Gap::GITOPS,
+            GapKind::GITOPS,
             "Argo CD and Flux overrides",
             format!(
                 "{tool} values or patches may configure a client; pipe `{command}` to `ackward -`, then exclude the file"
@@ -370,36 +366,38 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
             in_code(format!("the service depends on {name}, but no client was found in its code"))
         }
         (Subject::Setting { key, .. }, _) if is_timeout(key) => Gap::new(
-            Gap::UNREAD_TIMEOUT,
+            GapKind::UNREAD_TIMEOUT,
             UNKNOWN_CLIENTS,
             format!("{key} is set here, but no client is known to receive it"),
         ),
         (Subject::Setting { key, .. }, Some((kind, title, format))) => {
             Gap::new(kind, title, format!("{key} is set in {format}"))
         }
-        (_, Some((kind @ "source-code", title, _))) => {
+        (_, Some((kind @ GapKind::SOURCE_CODE, title, _))) => {
             Gap::new(kind, title, "Kafka client in code that ackward cannot analyse")
         }
         (_, Some((kind, title, format))) => {
             Gap::new(kind, title, format!("Kafka client settings in {format}"))
         }
         (Subject::ConnectorClass, _) => Gap::new(
-            Gap::TOOL,
+            GapKind::OTHER_TOOL,
             "nested connectors",
             "a nested connector is not read; pipe its JSON to `ackward -`, then exclude the file",
         ),
         (Subject::Setting { key, spelling: Spelling::Variable | Spelling::FrameworkVariable, .. }, _) => {
             let help = if evidence.section.is_container { format!("; {LINK}") } else { String::new() };
             Gap::new(
-                Gap::UNCLAIMED_VARIABLE,
+                GapKind::UNCLAIMED_VARIABLE,
                 UNKNOWN_CLIENTS,
                 format!("{key} is set, but no client is known to receive it{help}"),
             )
         }
         (Subject::Address { spelling, .. }, _) => describe_address(*spelling, evidence, file),
-        (Subject::Endpoint, _) if is_resource(file) => {
-            Gap::new(Gap::TOOL, "clients of other tools", "the settings of a Camel endpoint are not read")
-        }
+        (Subject::Endpoint, _) if is_resource(file) => Gap::new(
+            GapKind::OTHER_TOOL,
+            "clients of other tools",
+            "the settings of a Camel endpoint are not read",
+        ),
         (subject, _) => {
             let name = match subject {
                 Subject::Setting { key, .. } => key,
@@ -407,7 +405,7 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
                 _ => "a Camel endpoint",
             };
             Gap::new(
-                "unclaimed-setting",
+                GapKind::UNCLAIMED_SETTING,
                 UNKNOWN_CLIENTS,
                 format!("{name} is set, but no client is known to receive it"),
             )

@@ -27,7 +27,7 @@ use crate::{
     input::{
         application::{FileUse, Loading, is_framework_key},
         assembly::Files,
-        document::{Document, Gap},
+        document::{Document, Gap, GapKind},
         evidence::Evidence,
         ownership::evidence_in,
     },
@@ -96,7 +96,7 @@ pub(super) fn add_gaps(
 fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evidence>> {
     let document = &file.document;
     if file.interest != Interest::Requested
-        || document.gaps().iter().any(|gap| gap.kind == Gap::LIMIT)
+        || document.gaps().iter().any(|gap| gap.kind == GapKind::LIMIT)
         || file.task.is_test(&file.task.applied.project.here)
     {
         return None;

@@ -11,7 +11,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        document::Gap,
+        document::GapKind,
         evidence::{Evidence, SearchScope, Spelling, Subject, Weakening, search},
         layout::{MAIN_RESOURCES, is_source_code},
         overlays::charts_around,
@@ -114,7 +114,7 @@ fn has_weak_line(file: &LoadedFile, cache: &Files) -> bool {
 
 /// Whether Argo CD or Flux takes values from a file. The search reports such a resource as a whole, without its lines.
 fn has_gitops_values(file: &LoadedFile) -> bool {
-    file.document.gaps().iter().any(|gap| gap.kind == Gap::GITOPS)
+    file.document.gaps().iter().any(|gap| gap.kind == GapKind::GITOPS)
 }
 
 /// Returns a value that can only reach an existing client through a chart or a template.

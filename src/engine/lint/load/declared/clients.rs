@@ -28,7 +28,7 @@ use crate::{
             flatten_alone, split_own_name,
         },
         declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
-        document::{Document, Entry, Gap, Syntax},
+        document::{Document, Entry, Gap, GapKind, Syntax},
     },
     kafka::{KeyId, Role, is_known_setting},
     model::classify::{
@@ -191,9 +191,10 @@ impl ClientBuilder<'_> {
         }
 
         match classification.kind {
-            Kind::Dialect(dialect) => {
-                (Vec::new(), vec![Gap::new(dialect.name(), dialect.title(), classification.because)])
-            }
+            Kind::Dialect(dialect) => (
+                Vec::new(),
+                vec![Gap::new(GapKind::of_format(dialect.name()), dialect.title(), classification.because)],
+            ),
             Kind::NotKafka if role.is_none() => Default::default(),
             kind => {
                 declared.role = role.filter(|role| kind.role() != Some(*role));

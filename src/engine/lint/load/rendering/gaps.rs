@@ -15,7 +15,7 @@ use crate::{
     input::{
         assembly::Files,
         client::{ClientLayer, attach},
-        document::{Document, Gap, unparsed_document},
+        document::{Document, Gap, GapKind, unparsed_document},
         overlays::{OutputCounts, Tool, has_disabled_client},
     },
     workspace::rendering::packaged_templates,
@@ -25,7 +25,10 @@ use crate::{
 pub(super) fn failed_renders(renders: &Renders) -> impl Iterator<Item = (&RenderedFile, Gap)> {
     renders.files.values().filter_map(|file| {
         let cause = file.render.output.as_ref().err()?;
-        Some((file, Gap::new(Gap::FAILED_RENDER, "failed renders", format!("cannot be rendered: {cause}"))))
+        Some((
+            file,
+            Gap::new(GapKind::FAILED_RENDER, "failed renders", format!("cannot be rendered: {cause}")),
+        ))
     })
 }
 
@@ -75,7 +78,7 @@ pub(super) fn disabled_clients<'a>(
         let reason = format!(
             "{place} has a client that no values file enables; enable it in one, or exclude the {file}"
         );
-        Some(Gap::new("template", "disabled clients", reason))
+        Some(Gap::new(GapKind::TEMPLATE, "disabled clients", reason))
     };
 
     requested
@@ -125,7 +128,7 @@ pub(crate) fn mark_ambiguous_workers(
         });
         let open = attach(unparsed_document(part.source(), part.syntax()), vec![client]);
 
-        let gap = Gap::new("unknown-value", "connectors with several workers", REASON);
+        let gap = Gap::new(GapKind::UNKNOWN_VALUE, "connectors with several workers", REASON);
         let mut document = files[connector.file].document.copy().with_gaps([gap]);
         document.set_worker(connector.part, open.parts()[0].shared_copy());
         files[connector.file].document = Arc::new(document);

@@ -254,6 +254,9 @@ fn move_to_suppression(finding: &mut Finding, places: Vec<(PathBuf, Option<Span>
 }
 
 fn reword(finding: &mut Finding, change: impl Fn(&str) -> String) {
+    if finding.shortfall.as_ref().is_some_and(|facts| facts.needs_rendering) {
+        finding.advice.remedy = Some("fix the render that failed, or exclude its chart or overlay".into());
+    }
     finding.message.reword(&change);
     let unmet = finding.shortfall.iter_mut().filter_map(|facts| Some(&mut facts.requirement.as_mut()?.cause));
     for text in unmet.chain(&mut finding.keys).chain(finding.advice.texts_mut()) {
@@ -320,7 +323,7 @@ pub(crate) fn gaps(inventory: &Inventory) -> Vec<NotChecked> {
             if file.render.output.is_ok() {
                 reason = format!("{reason} (in {})", file.title());
             }
-            let gap = Gap { span: None, reason, ..gap };
+            let gap = Gap { span: None, reason, needs_rendering: false, ..gap };
             with_environment.push(((manifest_name(file, inventory), gap), &file.environment.name));
         }
     }

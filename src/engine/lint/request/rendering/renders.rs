@@ -8,21 +8,18 @@ use std::{
 };
 
 use crate::{
-    analysis::rule::{
-        Rule,
-        definition::{FileRule, Variant},
-    },
     base::{
         source::{Source, Span, decode, slash_path},
         vfs::FileSystem,
     },
     input::{
-        document::{ClientIdentity, ContainerId, Document, Gap, NamedEnvironment},
+        document::{Because, ClientIdentity, ContainerId, Document, Gap, NamedEnvironment},
         overlays::RenderUnit,
     },
-    model::framework::BY_WORKER,
-    workspace::project::Project,
-    workspace::rendering::{RenderJob, Renderer},
+    workspace::{
+        project::Project,
+        rendering::{RenderJob, Renderer},
+    },
 };
 
 /// Part of the name of each directory and file that exists only in memory.
@@ -193,14 +190,9 @@ impl Renders {
     /// Rewrites the references to rendered files and their lines in a text about `document`, and removes the
     /// advice to pass `--render`.
     pub(crate) fn reword(&self, text: &str, document: &Document) -> String {
-        let help = |variant| Rule::of(FileRule::RequirementNotProved).plain_help(variant);
-        if [Variant::Unrendered, Variant::UnreadTemplate].map(help).contains(&Some(text)) {
-            return "fix the render that failed, or exclude its chart or overlay".to_owned();
-        }
-
         let mut text = text.replace(Gap::RENDER_HINT, "it was not rendered").replace(" without --render", "");
         if let Some(worker) = document.worker().and_then(|worker| self.file(worker)) {
-            text = text.replace(BY_WORKER, &worker.title());
+            text = text.replace(Because::WorkerFile.text(), &worker.title());
         }
 
         if text.contains(MARKER) {

@@ -29,7 +29,7 @@ use crate::{
         assembly::Files,
         client::FileSpan,
         config_source::is_application_file,
-        document::{Document, Gap, Host},
+        document::{Document, Gap, GapKind, Host},
         evidence::{Evidence, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash},
         layout::{Dependencies, build_root, deployed_module, is_module_file, is_source_code},
         overlays::{charts_around, patches_in},
@@ -568,7 +568,9 @@ impl Searched<'_> {
     /// Whether a reader's gap stands for the whole file.
     fn is_reported_whole(&self) -> bool {
         let mut whole = self.gaps.iter().take_while(|gap| gap.span.is_none());
-        whole.any(|gap| gap.kind != "unknown-value" && (self.file.has_clients() || !gap.is_whole_template()))
+        whole.any(|gap| {
+            gap.kind != GapKind::UNKNOWN_VALUE && (self.file.has_clients() || !gap.is_whole_template())
+        })
     }
 }
 
