@@ -182,6 +182,7 @@ fn a_values_file_is_checked_with_the_templates_that_it_fills_in() {
     assert_eq!(failing(&project, "check chart/values.yaml"), [format!("{SILENTLY_OFF} chart/values.yaml:2")]);
     project.write("chart/values.yaml", "kafka:\n  acks: all\n");
     project.run_line("check chart/values.yaml").assert_status(0);
+    project.run_line("check chart/values.yaml --require transactional").assert_status(1);
 }
 
 #[test]

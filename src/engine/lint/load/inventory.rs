@@ -122,8 +122,7 @@ impl Inventory {
         let bases = unrequested_bases(&opened, request, cache);
         let elsewhere =
             coverage::files_naming_requested_services(opened.iter().map(|file| &*file.path), request, cache);
-        let templates = unrequested_templates(&opened, request, cache);
-        let partners = [partners, &bases, &templates, &elsewhere].concat();
+        let partners = [partners, &bases, &elsewhere].concat();
 
         // Assembly comes first, because it decides which files are loaded and which clients each one lists.
         let mut assemblies = inventory.assemble_clients(&mut opened, &partners, request, notices)?;
@@ -525,24 +524,19 @@ fn add_contributors(assemblies: &mut Assemblies, partners: &[PathBuf], cache: &F
     }
 }
 
-/// Returns the other files that the requested kustomizations use, sorted.
+/// Returns the other files that the requested kustomizations use, and the templates that the named values files fill
+/// in, sorted. Each of their clients may be changed by the requested file.
 fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
-    let used = opened.iter().flat_map(|file| files_used_by(&file.path, cache));
-    let mut used = sorted_unique(used);
-    used.retain(|path| !request.covers(path));
-    used
-}
-
-/// Returns the templates that the requested values files may fill in, but that were not requested themselves.
-fn unrequested_templates(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
-    // Under `--render`, the rendered files already stand for the whole chart.
-    if request.lookup.renders.is_enabled {
-        return Vec::new();
+    let mut used = Vec::new();
+    for file in opened {
+        used.extend(files_used_by(&file.path, cache));
+        // Under `--render`, the rendered files already stand for the whole chart.
+        if file.input.named && !request.lookup.renders.is_enabled {
+            used.extend(templates_filled_by(&file.path, cache));
+        }
     }
-    let named = opened.iter().filter(|file| file.input.named);
-    let mut templates = sorted_unique(named.flat_map(|file| templates_filled_by(&file.path, cache)));
-    templates.retain(|path| !request.covers(path));
-    templates
+    used.retain(|path| !request.covers(path));
+    sorted_unique(used)
 }
 
 pub(crate) fn file_cache(request: &FileRequest) -> Files {
