@@ -173,6 +173,11 @@ fn an_environment_that_loses_its_last_file_keeps_its_name() {
     let own = "b/prod/producer.properties";
     let files = [("ackward.toml", block), ("b/producer.properties", "acks=all\n"), (own, "batch.size=1\n")];
     assert_eq!(staged(&files, &[(own, DELETED)]).json(HOOK)["changes"][0]["environments"], json!(["prod"]));
+
+    let other = "b/dev/producer.properties";
+    let project =
+        staged(&[&files[..], &[(other, "batch.size=2\n")]].concat(), &[(own, DELETED), (other, DELETED)]);
+    assert_eq!(table(&project, ""), ["batch.size 2 → 16384 b in dev", "batch.size 1 → 16384 b in prod"]);
 }
 
 #[test]

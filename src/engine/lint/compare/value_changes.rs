@@ -73,9 +73,13 @@ fn with_merged_environments<'a>(
         let takes_place = |[old, now]: &&[&ListedClient; 2]| {
             old.identity.service == row.identity.service
                 && old.id() == id
-                && row.environments.iter().any(|name| now.environments.contains(name))
+                && (now.environments == ["default"]
+                    || row.environments.iter().any(|name| now.environments.contains(name)))
         };
-        all.extend(pairs.iter().find(takes_place).map(|[_, now]| [row, *now]));
+        // The row for `default` only stands in if no other has the environment.
+        let successor =
+            pairs.iter().filter(takes_place).min_by_key(|[_, now]| now.environments == ["default"]);
+        all.extend(successor.map(|[_, now]| [row, *now]));
     }
     all
 }
