@@ -19,6 +19,8 @@ pub(crate) struct ClientValues(Vec<RowValue>);
 struct RowValue {
     definition: &'static Definition,
     state: State,
+    /// Whether a line elsewhere in the repository may replace the value.
+    is_overridden: bool,
     /// Whether a file or a framework sets the key.
     is_set: bool,
     /// Whether the value may have swallowed a comment or another line, and so any secret.
@@ -67,17 +69,10 @@ impl RowValue {
         let is_default = setting.by.is_none() && setting.value == definition.default.value();
         let is_written = client.effective.is_set(definition.key);
         let entry = client.entry(definition.key).filter(|entry| !entry.span().is_empty());
-        let state = if is_overridden(definition.key, client) {
-            State::Unknown
-        } else if is_default {
-            State::Default
-        } else {
-            State::of(&setting.value)
-        };
-
         Self {
             definition,
-            state,
+            state: if is_default { State::Default } else { State::of(&setting.value) },
+            is_overridden: is_overridden(definition.key, client),
             // A framework generates the id of its clients.
             is_set: if is_client_id(definition.key) { is_written } else { setting.by.is_some() },
             may_hold_secret: entry.is_some_and(|entry| may_hold_other_text(entry, &setting.value)),
@@ -148,6 +143,7 @@ impl ClientValues {
         for value in &mut self.0 {
             if let Some(other) = others.remove(&value.definition.key) {
                 value.is_set |= other.is_set;
+                value.is_overridden |= other.is_overridden;
                 value.may_hold_secret |= other.may_hold_secret;
                 if !value.equals(other) {
                     value.state = State::Unknown;
@@ -164,8 +160,10 @@ impl ClientValues {
     /// Returns the values that differ in `now`, in the order of their keys.
     pub(crate) fn changes_in(&self, now: &Self) -> Vec<ChangedValue> {
         // Most clients keep all of their values, and so need no index.
-        let is_kept =
-            |(old, new): (&RowValue, &RowValue)| old.definition.key == new.definition.key && old.equals(new);
+        let is_kept = |(old, new): (&RowValue, &RowValue)| {
+            (old.definition.key, old.is_overridden) == (new.definition.key, new.is_overridden)
+                && old.equals(new)
+        };
         if self.0.len() == now.0.len() && self.0.iter().zip(&now.0).all(is_kept) {
             return Vec::new();
         }
@@ -182,6 +180,14 @@ impl ClientValues {
 
 /// Compares one key. A side is `None` if its release lacks the key.
 fn change_of(key: KeyId, old: Option<&RowValue>, new: Option<&RowValue>) -> Option<ChangedValue> {
+    // An override that comes or goes decides the value on its side. Below a lasting one, an edit is still worth listing.
+    let [old, new] = [(old, new), (new, old)].map(|(value, other)| {
+        let value = value?.clone();
+        let is_decided_by_override = value.is_overridden && !other.is_some_and(|other| other.is_overridden);
+        Some(if is_decided_by_override { RowValue { state: State::Unknown, ..value } } else { value })
+    });
+    let [old, new] = [old.as_ref(), new.as_ref()];
+
     let is_set = old.into_iter().chain(new).any(|value| value.is_set);
     let differs = match old.zip(new) {
         // Unless it is set, a client generates its id from other settings.

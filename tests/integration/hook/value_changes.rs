@@ -188,6 +188,11 @@ fn a_written_value_becomes_unknown_below_an_override() {
     let image = "FROM eclipse-temurin:17\nENV SPRING_KAFKA_PRODUCER_ACKS=1\n";
     let rows = table(&staged(&files, &[("Dockerfile", image)]), "");
     assert!(rows[0].starts_with("acks all → ?"), "{rows:?}");
+
+    let edited = application.replace("all", "0");
+    let edit = [(files[2].0, edited.as_str())];
+    let rows = table(&staged(&[&files[..], &[("Dockerfile", image)]].concat(), &edit), "");
+    assert!(rows[0].starts_with("acks all → 0"), "{rows:?}");
 }
 
 #[test]
