@@ -275,7 +275,7 @@ fn is_librdkafka_only_key(key: &str) -> bool {
 /// Whether only the Java client accepts an entry. Python's serializing clients also take the four serializer keys,
 /// but only Java needs a package in their values.
 fn needs_java(entry: Entry<'_>) -> bool {
-    is_java_only_key(entry.key) && (!entry.key.ends_with("serializer") || entry.value.contains('.'))
+    is_java_only_key(entry.key) && (!entry.key.ends_with("serializer") || entry.marked_value().contains('.'))
 }
 
 fn is_java_only_key(key: &str) -> bool {

@@ -178,7 +178,7 @@ pub(crate) fn written_settings(names: &[String], report: &Report) -> Vec<(String
 
             let is_plain = entry.known_value().is_some_and(|value| is_public_setting(entry.key, value));
             let setting =
-                if is_plain { format!("{key}={}", secrets.clean(entry.value)) } else { key.clone() };
+                if is_plain { format!("{key}={}", secrets.clean(entry.marked_value())) } else { key.clone() };
             lines.push((entry.source().name(), entry.line, key, setting));
         }
     }

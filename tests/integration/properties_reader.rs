@@ -106,7 +106,7 @@ proptest! {
                 prop_assert!(entry.key_span.end <= entry.value_span.start);
                 prop_assert_eq!(source.line_at(entry.key_span.start), entry.line);
                 previous_end = entry.value_span.end;
-                for (at, c) in entry.value.char_indices() {
+                for (at, c) in entry.marked_value().char_indices() {
                     let span = entry.value_part(at..at + c.len_utf8());
                     let raw = source.text(span);
                     prop_assert!(raw.starts_with('\\') || raw == c.to_string());

@@ -199,7 +199,7 @@ proptest! {
         let after = add_suppressions(&before, "because");
         let pairs = |source: &Source| {
             let document = read(source.clone());
-            document.entries().map(|entry| (entry.key.to_owned(), entry.value.to_owned())).collect::<Vec<_>>()
+            document.entries().map(|entry| (entry.key.to_owned(), entry.marked_value().to_owned())).collect::<Vec<_>>()
         };
         prop_assert_eq!(pairs(&before), pairs(&after));
         let (reported, _) = apply_suppressions(&after, fake_findings(&after));

@@ -125,8 +125,8 @@ impl AffectedClients {
 
         let entries = keys.iter().filter_map(|key| client.last_by_raw_key(key));
         // A chart may generate another secret each time.
-        let public = entries.filter(|entry| is_public_setting(entry.key, entry.value));
-        self.rendered_values.extend(public.map(|entry| short_digest(entry.key, entry.value)));
+        let public = entries.filter(|entry| is_public_setting(entry.key, entry.marked_value()));
+        self.rendered_values.extend(public.map(|entry| short_digest(entry.key, entry.marked_value())));
         self.environments.extend(names);
         self
     }

@@ -51,11 +51,11 @@ impl<'a> Values<'a> {
         key: &str,
         render: &mut impl FnMut(&str, &str) -> String,
     ) -> String {
-        if entry.value.len() <= MAX_VALUE_LEN {
-            return render(key, entry.value);
+        if entry.marked_value().len() <= MAX_VALUE_LEN {
+            return render(key, entry.marked_value());
         }
         let long = self.long_values.entry((file, entry.index)).or_insert_with(|| {
-            let rendered = render(key, entry.value);
+            let rendered = render(key, entry.marked_value());
             let prefix: String = rendered.chars().take(MAX_VALUE_LEN).collect();
             if prefix == rendered {
                 rendered

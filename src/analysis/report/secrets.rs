@@ -50,7 +50,7 @@ impl<'a> SecretsCache<'a> {
         let rewrites_private_value = entry.is_some_and(|entry| {
             !edit.span.is_empty()
                 && edit.span.end > entry.value_span.start
-                && !is_public_setting(entry.key, entry.value)
+                && !is_public_setting(entry.key, entry.marked_value())
         });
         let secrets = self.file(edit.file);
         rewrites_private_value
@@ -163,12 +163,12 @@ impl Secrets {
                 self.add(entry.key_part(at..entry.key.len()), &entry.key[at..]);
             }
 
-            if entry.value == UNKNOWN {
+            if entry.marked_value() == UNKNOWN {
                 continue;
             }
-            for part in secret_parts(entry.key, entry.value) {
-                let text = &entry.value[part.clone()];
-                let is_whole_value = part == (0..entry.value.len());
+            for part in secret_parts(entry.key, entry.marked_value()) {
+                let text = &entry.marked_value()[part.clone()];
+                let is_whole_value = part == (0..entry.marked_value().len());
                 if is_whole_value {
                     referenced.extend(placeholder_names(entry));
                 }
@@ -186,7 +186,7 @@ impl Secrets {
 
         // A value that a secret refers to with a placeholder is a secret too.
         for entry in document.entries().filter(|entry| referenced.contains(entry.raw_key())) {
-            self.add(entry.value_span, entry.value);
+            self.add(entry.value_span, entry.marked_value());
         }
     }
 
@@ -209,15 +209,15 @@ impl Secrets {
             };
             if follows_secret && !is_plain_setting(entry) && !is_known() && !is_setting_without_sign() {
                 self.add(entry.span(), entry.key);
-                self.add_text(entry.value);
+                self.add_text(entry.marked_value());
             } else {
                 // The lines after a JAAS entry are its options, which messages need to mention.
-                let is_jaas = entry.key.contains("jaas") || entry.value.contains("LoginModule");
-                let is_secret =
-                    is_secret_key(entry.key) || (is_known() && !is_public_setting(entry.key, entry.value));
+                let is_jaas = entry.key.contains("jaas") || entry.marked_value().contains("LoginModule");
+                let is_secret = is_secret_key(entry.key)
+                    || (is_known() && !is_public_setting(entry.key, entry.marked_value()));
                 // The rest of an empty secret or an unterminated PEM block may be anywhere below it.
                 is_unfinished |=
-                    is_secret && (entry.value.is_empty() || entry.value.starts_with("-----BEGIN"));
+                    is_secret && (entry.has_empty_value() || entry.marked_value().starts_with("-----BEGIN"));
                 let secret_may_continue = !is_jaas && (is_secret || is_unfinished);
                 follows_secret = secret_may_continue || is_key_material(entry);
             }
@@ -228,7 +228,7 @@ impl Secrets {
     fn scan_broken_logins(&mut self, document: &Document) {
         for (entry, next) in document.entries().zip(document.entries().skip(1)) {
             let is_login = entry.key.contains("jaas") || is_jaas_word(entry.key);
-            let ends_in_quotes = || entry.value.matches('"').count() % 2 == 1;
+            let ends_in_quotes = || entry.marked_value().matches('"').count() % 2 == 1;
             if is_login && ends_in_quotes() && !is_jaas_word(next.key) && KeyId::named(next.key).is_none() {
                 self.add(next.span(), next.key);
             }
@@ -238,7 +238,7 @@ impl Secrets {
     /// Marks secrets that follow a custom YAML tag. The tagged value is unknown, but its text may still be a
     /// secret.
     fn scan_tagged_value(&mut self, entry: Entry<'_>) {
-        if entry.value != UNKNOWN {
+        if entry.marked_value() != UNKNOWN {
             return;
         }
         let raw = entry.document().text(entry.value_span);
@@ -257,7 +257,10 @@ impl Secrets {
     fn scan_joined_lines(&mut self, entry: Entry<'_>) {
         let source = entry.document().source();
         let is_continued = entry.last_line > entry.line && entry.value_span.end <= source.bytes().len();
-        if !is_continued || is_source_code(source.file_name()) || !is_public_setting(entry.key, entry.value) {
+        if !is_continued
+            || is_source_code(source.file_name())
+            || !is_public_setting(entry.key, entry.marked_value())
+        {
             return;
         }
         let lines = source.line_at(entry.value_span.start) + 1..=entry.last_line;
@@ -320,7 +323,7 @@ impl Secrets {
 pub(super) fn all_entries(document: &Document) -> impl Iterator<Item = Entry<'_>> {
     let is_renamed = |entry: &Entry<'_>| {
         let raw = document.entry_at(entry.key_span.start);
-        raw.is_none_or(|raw| (raw.key, raw.value) != (entry.key, entry.value))
+        raw.is_none_or(|raw| (raw.key, raw.marked_value()) != (entry.key, entry.marked_value()))
     };
     let parts = document.parts().iter().filter(|part| part.source().name() == document.source().name());
     document.entries().chain(parts.flat_map(Document::entries).filter(is_renamed))
@@ -328,14 +331,14 @@ pub(super) fn all_entries(document: &Document) -> impl Iterator<Item = Entry<'_>
 
 /// Returns the names referenced by the `${name}` and `${name:default}` placeholders in an entry's value.
 pub(super) fn placeholder_names(entry: Entry<'_>) -> impl Iterator<Item = &str> {
-    let raw = entry.document().source().borrowed_text(entry.value_span).unwrap_or(entry.value);
+    let raw = entry.document().source().borrowed_text(entry.value_span).unwrap_or(entry.marked_value());
     placeholder::names(raw)
 }
 
 /// Whether an entry's key looks like a setting name. In a properties file, a stray line of a secret also
 /// parses as a key.
 pub(super) fn has_setting_name(entry: Entry<'_>) -> bool {
-    let has_value = entry.separator != Separator::None && !entry.value.trim_matches('=').is_empty();
+    let has_value = entry.separator != Separator::None && !entry.marked_value().trim_matches('=').is_empty();
     let is_compound_name = || entry.key.contains(['.', '[']) && looks_like_name(entry.key.as_bytes());
     KeyId::named(entry.key).is_some() || has_value || is_compound_name()
 }
@@ -350,7 +353,7 @@ fn is_plain_setting(entry: Entry<'_>) -> bool {
 /// Whether a key may have a value joined to it: the entry has no value, or the key has characters that are
 /// rare in names.
 fn key_may_contain_value(entry: Entry<'_>) -> bool {
-    entry.value.is_empty()
+    entry.has_empty_value()
         || entry.key.contains(|char: char| !char.is_ascii_alphabetic() && !matches!(char, '.' | '-' | '_'))
 }
 
@@ -364,7 +367,8 @@ fn file_offset(source: &Source, span: Span, text: &str, at: usize) -> usize {
 }
 
 /// Whether a key is really a token or a line of Base64, split from its value by a missing backslash.
-fn is_key_material(Entry { key, value, .. }: Entry<'_>) -> bool {
+fn is_key_material(entry: Entry<'_>) -> bool {
+    let (key, value) = (entry.key, entry.marked_value());
     let is_base64 =
         key.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/' | b'='));
     if !is_base64 {

@@ -118,7 +118,7 @@ fn setting_lines(client: &ResolvedClient<'_>) -> Vec<SettingLine> {
     let switch = switch.and_then(|entry| {
         let mode = ["exactly_once_v2", "exactly_once_beta", "exactly_once"]
             .into_iter()
-            .find(|mode| entry.value.starts_with(mode));
+            .find(|mode| entry.marked_value().starts_with(mode));
         let remedy = mode.map(|mode| assignment(client.document, Some(entry), STREAMS_SWITCH, mode));
         Some(SettingLine { remedy, ..SettingLine::new(STREAMS_SWITCH, entry, mode.is_some())? })
     });
@@ -221,7 +221,7 @@ pub(super) fn id_entries<'a>(client: &'a ResolvedClient<'_>) -> impl Iterator<It
 fn quote(key: &str, entry: Entry<'_>) -> String {
     const WORDS: &str = "all exactly_once exactly_once_beta exactly_once_v2 false read_committed true";
     let name = display_key(entry.raw_key());
-    let value = entry.value.trim();
+    let value = entry.marked_value().trim();
     let is_number = key != key::TRANSACTIONAL_ID.name() && value.parse::<i32>().is_ok();
     if is_number || WORDS.split(' ').any(|word| word.eq_ignore_ascii_case(value)) {
         return format!("{name}={value}");

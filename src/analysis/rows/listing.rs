@@ -56,7 +56,7 @@ impl ListedClient {
     fn add_full_detail(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
         let mut sum = 0_u64;
         for entry in client.document.entries() {
-            let hash = FixedState::default().hash_one((entry.key, entry.value));
+            let hash = FixedState::default().hash_one((entry.key, entry.marked_value()));
             sum = sum.wrapping_add(hash);
             let is_common =
                 entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));

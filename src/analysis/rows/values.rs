@@ -121,7 +121,7 @@ fn may_hold_other_text(entry: Entry<'_>, value: &Value<'_>) -> bool {
         Some(items) => items.iter().any(|item| item.contains(['=', ' '])),
         None => value.as_text().is_some(),
     };
-    entry.value.contains('#') || (entry.last_line > entry.line && is_joined())
+    entry.marked_value().contains('#') || (entry.last_line > entry.line && is_joined())
 }
 
 impl ClientValues {

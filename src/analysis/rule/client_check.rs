@@ -63,7 +63,7 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
     let mut checked = HashSet::new();
     let entries = branch_dependent_entries(document).into_iter();
     let entries = entries.filter(|entry| {
-        DeliveryUse::Decisive.includes(entry.key) && checked.insert((entry.key, entry.value))
+        DeliveryUse::Decisive.includes(entry.key) && checked.insert((entry.key, entry.marked_value()))
     });
 
     let mut findings = Vec::new();
@@ -144,7 +144,7 @@ fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
 fn is_blank(document: &Document) -> bool {
     document.client().is_none_or(|client| client.problems.is_empty())
         && document.entries().len() > 0
-        && document.entries().all(|entry| java_trim(entry.value).is_empty())
+        && document.entries().all(|entry| java_trim(entry.marked_value()).is_empty())
 }
 
 /// Replaces a key with the name that the file uses for it, such as an environment variable.

@@ -217,7 +217,7 @@ impl<'a> ClientContext<'a> {
     pub(super) fn raw_value(&self, key: KeyRef) -> Option<&'a str> {
         let (client, setting) = self.setting(key)?;
         let Some(SetBy::Entry(entry)) = setting.by else { return None };
-        Some(client.file.document.entry(entry).value)
+        Some(client.file.document.entry(entry).marked_value())
     }
 
     /// Whether `key` exists in the client's release. Always true for broker settings and guarantees.

@@ -25,7 +25,7 @@ impl Completeness {
     pub(super) fn of(document: &Document, keys: &[Option<KeyId>]) -> Self {
         let entries = document.entries().zip(keys.iter().copied());
         let is_address = |key| matches!(key, Some(key::BOOTSTRAP_SERVERS | key::BOOTSTRAP_CONTROLLERS));
-        if entries.clone().any(|(entry, key)| is_address(key) && !entry.trimmed().is_empty()) {
+        if entries.clone().any(|(entry, key)| is_address(key) && !entry.trimmed_marked_value().is_empty()) {
             return Self::Fragment;
         }
         if is_blank_template(&entries) { Self::Template } else { Self::Snippet }

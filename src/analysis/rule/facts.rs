@@ -98,7 +98,7 @@ impl BrokerFacts {
         let mut facts = self.clone();
         for (entry, name) in settings {
             let origin = format!("{}:{}", connector.source().name(), entry.line);
-            facts.settings.insert(name.to_owned(), Fact { value: entry.value.to_owned(), origin });
+            facts.settings.insert(name.to_owned(), Fact { value: entry.marked_value().to_owned(), origin });
         }
         Some(facts)
     }
@@ -129,7 +129,8 @@ fn settings_per_broker(document: &Document) -> Vec<BTreeMap<String, Fact>> {
     for entry in document.entries() {
         if is_heading(entry) {
             brokers.push(BTreeMap::new());
-        } else if let (Some(value), Some(settings)) = (strip_describe_suffix(entry.value), brokers.last_mut())
+        } else if let (Some(value), Some(settings)) =
+            (strip_describe_suffix(entry.marked_value()), brokers.last_mut())
         {
             let origin = format!("{}:{}", document.source().name(), entry.line);
             settings.insert(entry.key.to_owned(), Fact { value: value.to_owned(), origin });
@@ -155,7 +156,7 @@ fn default_log_replicas(broker: &Document) -> Option<(String, Fact)> {
 /// Whether an entry is a heading such as `All configs for broker 1 are:`, which the properties parser splits
 /// after the first word.
 fn is_heading(entry: Entry<'_>) -> bool {
-    entry.value.starts_with("configs for ") && entry.value.ends_with(" are:")
+    entry.marked_value().starts_with("configs for ") && entry.marked_value().ends_with(" are:")
 }
 
 /// Strips the metadata that `kafka-configs.sh --describe` prints after a value. Returns `None` if it prints

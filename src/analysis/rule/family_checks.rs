@@ -110,7 +110,7 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
             check
                 .report_at(FileRule::KeyOfOtherClient, entry)
                 .arg(Argument::Owner, definition.client.name())
-                .corrects(Correction::moves(entry.key, Some(entry.value)));
+                .corrects(Correction::moves(entry.key, Some(entry.marked_value())));
         } else if definition.has_trait(Trait::Ignored) || is_max_poll_records_of_consumer {
             // The keywords that kafka-python ignores are deprecated, and have no successor.
             let is_leftover = effective.version.family() == Family::KafkaPython;
@@ -131,7 +131,7 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
         } else if effective.version.family() == Family::KafkaPython
             && definition.key.java_or_self() == key::ENABLE_AUTO_COMMIT
             && setting.value == Value::Boolean(false)
-            && entry.trimmed().eq_ignore_ascii_case("true")
+            && entry.trimmed_marked_value().eq_ignore_ascii_case("true")
         {
             check.report_at(FileRule::SettingWithoutEffect, entry).variant(Variant::NoGroup);
         }
@@ -147,10 +147,12 @@ pub(super) fn check_duplicates(check: &mut FileContext<'_>) {
         let key = KeyId::named_in(file.document.family(), entry.key).filter(|key| *key != property::DEBUG);
         let Some(earlier) = key.and_then(|key| seen.insert(key, entry)) else { continue };
 
-        let is_same = entry.value.trim() == earlier.value.trim();
+        let is_same = entry.marked_value().trim() == earlier.marked_value().trim();
         let report = if entry.key == earlier.key {
             check.report_at(FileRule::DuplicateKey, entry).fix(earlier.removal_edit())
-        } else if !is_same && !matches!((entry.value, earlier.value), ("all", "-1") | ("-1", "all")) {
+        } else if !is_same
+            && !matches!((entry.marked_value(), earlier.marked_value()), ("all", "-1") | ("-1", "all"))
+        {
             check.report_at(FileRule::AliasesConflict, entry).keys([entry.key, earlier.key])
         } else {
             continue;

@@ -103,17 +103,19 @@ fn problem_details(
     let suggestion = if effective.version.family().is_go() {
         None
     } else {
-        entry.and_then(|entry| suggest_value(problem, definition, entry.value, effective.version))
+        entry.and_then(|entry| suggest_value(problem, definition, entry.marked_value(), effective.version))
     };
     // An edit keeps the quotes of a Python string, so it can neither remove them nor write `None`.
     let is_editable =
-        |entry: &Entry<'_>| !entry.value.starts_with('"') && suggestion.as_deref() != Some("None");
+        |entry: &Entry<'_>| !entry.marked_value().starts_with('"') && suggestion.as_deref() != Some("None");
     let change = entry.filter(is_editable).and_then(|entry| entry.with_value(suggestion.as_ref()?));
 
     let key = definition.key.name();
     let correction = match problem.cause {
         // The help offers both values, so only a string that says "true" shows which one the user will choose.
-        Cause::StringForBoolean if entry.is_some_and(|entry| entry.value.to_lowercase().contains("true")) => {
+        Cause::StringForBoolean
+            if entry.is_some_and(|entry| entry.marked_value().to_lowercase().contains("true")) =>
+        {
             None
         }
         Cause::StringForBoolean => Correction::sets(key, Some("false")),
@@ -128,7 +130,10 @@ fn problem_details(
             (Argument::Key, entry.map_or_else(|| name(definition.key), |entry| entry.key.into())),
             (
                 Argument::Value,
-                entry.map_or_else(|| value(definition.key), |entry| display_value(entry.key, entry.value)),
+                entry.map_or_else(
+                    || value(definition.key),
+                    |entry| display_value(entry.key, entry.marked_value()),
+                ),
             ),
             (Argument::Instead, value(definition.key)),
             (Argument::Keys, join_and(&required)),

@@ -116,7 +116,7 @@ impl FindingBuilder<'_, '_> {
 
     /// Names the key that the entry was meant to have, as `{meant}`. The entry keeps its value.
     pub(super) fn renames_to(self, intended: &str) -> Self {
-        let value = self.location.entry.map(|entry| entry.value);
+        let value = self.location.entry.map(|entry| entry.marked_value());
         self.corrects(Correction::sets(intended, value)).arg(Argument::Meant, intended)
     }
 

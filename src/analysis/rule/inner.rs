@@ -56,7 +56,7 @@ pub(super) fn check_with_worker(
 
     // An override that the worker rejects never reaches a client, and has its own rule.
     let policy = worker.document.last("connector.client.config.override.policy");
-    let clients = match policy.map(|policy| java_trim(policy.value)) {
+    let clients = match policy.map(|policy| java_trim(policy.marked_value())) {
         Some("All") => clients,
         None => clients.intersection(releases!("3.0.0"..)),
         Some(_) => return Vec::new(),
@@ -157,7 +157,8 @@ fn check_inner_client(
 /// Whether a worker lets connectors override client settings, such as credentials.
 fn allows_connector_overrides(file: &RuleInput<'_>) -> bool {
     let policy = file.document.last("connector.client.config.override.policy");
-    file.role == Role::ConnectWorker && policy.is_some_and(|policy| java_trim(policy.value) != "None")
+    file.role == Role::ConnectWorker
+        && policy.is_some_and(|policy| java_trim(policy.marked_value()) != "None")
 }
 
 /// Whether a client supports every key that a rule's message refers to. A Connect worker's group membership

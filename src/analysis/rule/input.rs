@@ -226,7 +226,7 @@ impl<'a> RuleInput<'a> {
     /// Returns an entry's value formatted for messages. The result is cached, because many findings can quote
     /// one long value.
     pub(super) fn display_value(&self, entry: Entry<'_>) -> &str {
-        self.display_values[entry.index].get_or_init(|| display_value(entry.key, entry.value).into())
+        self.display_values[entry.index].get_or_init(|| display_value(entry.key, entry.marked_value()).into())
     }
 
     /// Whether one of the file's clients fails to start without the key.

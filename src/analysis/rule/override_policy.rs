@@ -16,7 +16,7 @@ pub(crate) fn rejects_override(worker: &Document, key: KeyId, release: Version) 
         return release < release!("3.0.0");
     };
     let allowlist = worker.last(ALLOWLIST).map_or(Some(""), Entry::literal);
-    !policy_allows(java_trim(policy.value), allowlist, key.name())
+    !policy_allows(java_trim(policy.marked_value()), allowlist, key.name())
 }
 
 pub(super) const ALLOWLIST: &str = "connector.client.config.override.allowlist";

@@ -93,7 +93,7 @@ fn are_on_different_clusters(subject: &RuleInput<'_>, other: &RuleInput<'_>) -> 
     let [Some(ours), Some(theirs)] = [subject.document, other.document].map(|document| {
         document
             .last(key::BOOTSTRAP_SERVERS.name())
-            .map(|entry| entry.value)
+            .map(|entry| entry.marked_value())
             .filter(|value| !is_placeholder(value))
     }) else {
         return false;

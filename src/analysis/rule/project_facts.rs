@@ -26,7 +26,7 @@ impl ProjectFacts {
             let at = entry.setting()?.declared_at.as_ref()?;
             (document.last(entry.key)?.index == entry.index).then(|| SuppliedSetting {
                 key: entry.key.into(),
-                value: entry.value.into(),
+                value: entry.marked_value().into(),
                 variable: (at.source.name().into(), at.line(), at.span.start),
             })
         });

@@ -107,7 +107,7 @@ fn reported_reason(refusal: &Refusal, effective: &Effective<'_>, document: &Docu
     let has_dedicated_rule =
         matches!(refusal.reason, Reason::GroupIdEmpty | Reason::GroupIdMissing | Reason::SaslMechanismEmpty);
     let entry = refusal.key.and_then(|key| effective.setting(key)).and_then(Setting::entry);
-    let is_blank = entry.is_some_and(|entry| java_trim(document.entry(entry).value).is_empty());
+    let is_blank = entry.is_some_and(|entry| java_trim(document.entry(entry).marked_value()).is_empty());
     if refusal.certain && !has_dedicated_rule && is_blank { Reason::Empty } else { refusal.reason }
 }
 
@@ -125,7 +125,7 @@ fn covers_refusal(
     // The build script ensures that `when` tests only the text of entries.
     let passes = |key: &KeyRef, test: &KeyTest| {
         let entry = key.key().and_then(|key| effective.setting(key)).and_then(Setting::entry);
-        let text = entry.map(|entry| java_trim(document.entry(entry).value));
+        let text = entry.map(|entry| java_trim(document.entry(entry).marked_value()));
         test.written.is_none_or(|expected| text.is_some() == expected)
             && (test.text_one_of.is_empty() || text.is_some_and(|text| test.text_one_of.contains(&text)))
     };

@@ -161,7 +161,7 @@ fn related_location(
 ) -> Option<Related> {
     let (client, entry) = cx.entry(key)?;
     let name = key.key()?.name();
-    let setting = || format!("{}={}", entry.key, display_value(name, entry.value));
+    let setting = || format!("{}={}", entry.key, display_value(name, entry.marked_value()));
     let message = rule.texts.related.map_or_else(|| setting().into(), |text| render(text, details, Some(cx)));
     (Some(entry.span()) != primary).then(|| Related { file: client.file.id, span: entry.span(), message })
 }

@@ -99,7 +99,7 @@ impl ValueConstraint {
         let (value, state) = if is_open {
             (None, " may be set elsewhere".into())
         } else {
-            match entry.map(|entry| entry.value.trim()) {
+            match entry.map(|entry| entry.marked_value().trim()) {
                 Some(value) if PROCESSING_MODES.contains(&value) => (Some(value), format!("={value}")),
                 Some(_) => (None, " is invalid or set at run time".into()),
                 None => (Some(PROCESSING_MODES[0]), format!(" defaults to {}", PROCESSING_MODES[0])),

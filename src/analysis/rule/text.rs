@@ -18,19 +18,19 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
 }
 
 impl<'a> Entry<'a> {
-    /// Returns the value, trimmed as Kafka trims it. The result may be a placeholder.
-    pub(super) fn trimmed(self) -> &'a str {
-        java_trim(self.value)
+    /// Returns [`Self::marked_value`], trimmed as Kafka trims it. The result may be a placeholder.
+    pub(super) fn trimmed_marked_value(self) -> &'a str {
+        java_trim(self.marked_value())
     }
 
     /// The trimmed value, if it is known.
     pub(super) fn literal(self) -> Option<&'a str> {
-        literal(self.value)
+        literal(self.known_value()?)
     }
 
     /// Parses the value as a Kafka `LONG`.
     pub(super) fn parse_long(self) -> Option<i64> {
-        Value::parse(Type::Long, self.value).ok()?.as_number()
+        Value::parse(Type::Long, self.known_value()?).ok()?.as_number()
     }
 
     /// Whether the value equals `word`, ignoring case, or is unknown.
@@ -40,7 +40,7 @@ impl<'a> Entry<'a> {
 
     /// Whether the trimmed value equals `word`, ignoring ASCII case.
     pub(super) fn equals_ignore_case(self, word: &str) -> bool {
-        self.trimmed().eq_ignore_ascii_case(word)
+        self.trimmed_marked_value().eq_ignore_ascii_case(word)
     }
 }
 
@@ -72,7 +72,7 @@ impl<'a> RuleInput<'a> {
 
     /// The entry for a key, if its value is known and not blank.
     pub(super) fn known_non_blank(&self, key: &str) -> Option<Entry<'a>> {
-        self.known_entry(key).filter(|entry| !entry.trimmed().is_empty())
+        self.known_entry(key).filter(|entry| !entry.trimmed_marked_value().is_empty())
     }
 
     /// Returns the entries that satisfy `test`, in file order.

@@ -147,7 +147,8 @@ impl<'a> TimeoutWriter<'a> {
         let timeout = before.timeout_entry(self.release).map(|entry| entry.key);
         let mut others = before.document.entries().map(|entry| entry.key).filter(|key| Some(*key) != timeout);
         others.any(|key| {
-            let [old, new] = [before, after].map(|client| client.document.last(key).map(|entry| entry.value));
+            let [old, new] =
+                [before, after].map(|client| client.document.last(key).map(|entry| entry.marked_value()));
             old != new
         })
     }

@@ -55,7 +55,7 @@ fn timeout_effect_note(
     let text = timeout.get().to_string();
     let added = [("transactional.id", "id"), ("transaction.timeout.ms", &text)];
     let entries = producer.into_iter().flat_map(Document::entries);
-    let entries = entries.map(|entry| RawSetting::from_entry(entry.key, entry.value, entry.index));
+    let entries = entries.map(|entry| RawSetting::from_entry(entry.key, entry.marked_value(), entry.index));
     let settings: Vec<RawSetting<'_>> =
         entries.chain(added.map(|(key, value)| RawSetting::from_entry(key, value, 0))).collect();
     let effective = resolve(Role::Producer, release, &settings, false)?;

@@ -176,8 +176,9 @@ fn without_equal_inputs(consumers: &[Participant]) -> Vec<Participant> {
     for consumer in consumers {
         let document = &consumer.document;
         let entries = document.entries().filter(|entry| may_affect_input(entry.key));
-        let lines: Vec<_> =
-            entries.map(|entry| (entry.key, entry.value, entry.source().name(), entry.line)).collect();
+        let lines: Vec<_> = entries
+            .map(|entry| (entry.key, entry.marked_value(), entry.source().name(), entry.line))
+            .collect();
 
         let is_partly_unknown = document.client().is_some_and(LayeredClient::is_open);
         if is_partly_unknown || seen.insert((lines, &document.identity().service, document.family())) {

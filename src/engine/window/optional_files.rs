@@ -65,7 +65,7 @@ impl Sizer<'_> {
             .iter()
             .rev()
             .find_map(|file| file.last(entry.key))
-            .is_none_or(|other| other.value != entry.value)
+            .is_none_or(|other| other.marked_value() != entry.marked_value())
     }
 
     /// Returns the reason why `client` must not get a setting through `file`, if it is optional.

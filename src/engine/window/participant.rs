@@ -76,7 +76,7 @@ impl Participant {
             file: document.source().name().to_owned(),
             label: document.label(),
             variable: document.client().and_then(|client| client.variable.clone()),
-            connector: document.last("name").map(|name| name.value.to_owned()),
+            connector: document.last("name").map(|name| name.marked_value().to_owned()),
         }
     }
 

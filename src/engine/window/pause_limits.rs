@@ -407,7 +407,10 @@ impl<'a> LimitSearch<'a> {
         let consumer = self.consumer?.with_all_settings();
         if consumer.role == Role::Streams {
             let protocol = consumer.document.last(key::GROUP_PROTOCOL.name())?;
-            return protocol.value.trim().eq_ignore_ascii_case("streams").then_some("streams");
+            return protocol
+                .known_value()
+                .is_some_and(|value| value.trim().eq_ignore_ascii_case("streams"))
+                .then_some("streams");
         }
         consumer.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
             let protocol = client.effective.value(key::GROUP_PROTOCOL)?.as_text()?;
@@ -423,7 +426,7 @@ impl<'a> LimitSearch<'a> {
             return consumer
                 .document
                 .last(key::GROUP_PROTOCOL.name())
-                .is_some_and(|entry| is_placeholder(entry.value));
+                .is_some_and(|entry| is_placeholder(entry.marked_value()));
         }
 
         let is_unknown =
@@ -441,7 +444,7 @@ impl<'a> LimitSearch<'a> {
 
         let clients = self.consumer.into_iter().chain(self.producer).map(RunningClient::with_all_settings);
         let mut entries = clients.flat_map(|client| client.document.entries());
-        entries.any(|entry| is_address(entry.key) && event_hubs::is_address(entry.value))
+        entries.any(|entry| is_address(entry.key) && event_hubs::is_address(entry.marked_value()))
     }
 
     fn poll_interval(&self) -> Option<PauseLimit> {

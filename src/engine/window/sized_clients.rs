@@ -69,8 +69,8 @@ impl Query {
         let Some(first) = file.loaders.first() else { return false };
         if !first.is_known_input() {
             // No code is seen to send the offsets, so the consumer group decides.
-            let [first_group, loader_group] =
-                [first, loader].map(|client| client.document.last("group.id").map(|entry| entry.value));
+            let [first_group, loader_group] = [first, loader]
+                .map(|client| client.document.last("group.id").map(|entry| entry.marked_value()));
             return first_group == loader_group;
         }
 

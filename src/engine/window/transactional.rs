@@ -168,7 +168,9 @@ fn is_configured_for_transactions(listed: &ListedClient, participants: &[Partici
 /// Whether a connector requires exactly-once, or has a setting that only matters with transactions.
 fn connector_expects_transactions(connector: &Participant, release: Version) -> bool {
     let support = connector.document.last("exactly.once.support");
-    let is_required = support.is_some_and(|entry| entry.value.trim().eq_ignore_ascii_case("required"));
+    let is_required = support.is_some_and(|entry| {
+        entry.known_value().is_some_and(|value| value.trim().eq_ignore_ascii_case("required"))
+    });
 
     is_required
         || connector.document.last("transaction.boundary").is_some()

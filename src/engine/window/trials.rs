@@ -194,7 +194,7 @@ impl<'a> Batch<'a> {
 
         let differing = after.document.entries().filter(|entry| {
             let [old, new] =
-                [before, after].map(|client| client.document.last(entry.key).map(|last| last.value));
+                [before, after].map(|client| client.document.last(entry.key).map(|last| last.marked_value()));
             old != new
         });
         (differing.count() == 1).then_some(index)

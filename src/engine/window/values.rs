@@ -258,8 +258,8 @@ impl<'a> InputValue<'a> {
         let path = entry.source().name();
         let line = entry.line;
         let kind = if input == InputName::CommitInterval { Type::Long } else { Type::Int };
-        let is_unknown = is_placeholder(entry.value);
-        let millis = self.millis.or_else(|| Value::parse(kind, entry.value).ok()?.as_number());
+        let is_unknown = is_placeholder(entry.marked_value());
+        let millis = self.millis.or_else(|| Value::parse(kind, entry.known_value()?).ok()?.as_number());
         if !is_unknown && let Some(millis) = millis {
             let origin = Origin::File { place: format!("{path}:{line}"), key: entry.raw_key().to_owned() };
             request.sources.offer_time(input, Millis::new(millis), origin);
@@ -309,7 +309,7 @@ fn add_connect_commit_interval(request: &mut Request, parts: &[Participant]) {
     };
 
     let setting = connector.document.last("transaction.boundary");
-    let boundary = setting.map_or("poll", |entry| entry.value.trim());
+    let boundary = setting.map_or("poll", |entry| entry.marked_value().trim());
     if equals_ignoring_case(boundary, "interval") {
         return add_first_set_value(request, parts, InputName::CommitInterval, CONNECT_INTERVAL_KEYS);
     }
@@ -340,7 +340,7 @@ fn warn_if_not_transactional(
 ) {
     let Some(part) = parts.iter().find(|part| part.role == role) else { return };
     let setting = part.document.last(key);
-    let value = setting.map_or(default, |entry| entry.value.trim());
+    let value = setting.map_or(default, |entry| entry.marked_value().trim());
 
     let note = if is_placeholder(value) || part.may_override(key) {
         Note::warning(format!("{key} is unknown; the result assumes that it enables transactions"))

@@ -38,7 +38,8 @@ pub(super) fn framework_from_properties(files: &[&ConfigFile]) -> Option<&'stati
 /// SmallRye, so nothing that is known about Quarkus applies to them.
 fn names_other_connector(entry: Entry<'_>) -> bool {
     ["helidon-kafka", "liberty-kafka"].iter().any(|name| {
-        entry.key.contains(name) || (entry.key.ends_with(".connector") && entry.value.trim() == *name)
+        entry.key.contains(name)
+            || (entry.key.ends_with(".connector") && entry.known_value().map(str::trim) == Some(*name))
     })
 }
 

@@ -122,7 +122,7 @@ fn bare_keys(file: &Document, loading: Loading<'_>) -> Vec<KeyId> {
 /// Removes the keys that only hold the value for another key of their file.
 fn without_placeholder_values(mut keys: Vec<KeyId>, file: &Document) -> Vec<KeyId> {
     let in_placeholders: HashSet<_> =
-        file.entries().flat_map(|entry| placeholder::names(entry.value)).collect();
+        file.entries().flat_map(|entry| placeholder::names(entry.marked_value())).collect();
     keys.retain(|key| !in_placeholders.contains(key.name()));
     keys
 }
@@ -137,7 +137,7 @@ fn may_disable_producer_retries(bare: &[KeyId], file: &Document) -> bool {
     bare.contains(&key::RETRIES)
         && looks_like_client_file(file)
         && (is_named_for("producer", file) || !is_named_for("consumer", file))
-        && file.last(key::RETRIES.name()).is_some_and(|entry| entry.value.trim() == "0")
+        && file.last(key::RETRIES.name()).is_some_and(|entry| entry.known_value().map(str::trim) == Some("0"))
 }
 
 fn is_named_for(role: &str, file: &Document) -> bool {

@@ -106,7 +106,7 @@ impl Application {
     /// Whether a placeholder in one of the application's files reads `key`.
     pub(crate) fn has_placeholder(&self, key: &str) -> bool {
         let mut entries = self.members.values().flat_map(|file| file.document.entries());
-        entries.any(|entry| placeholder::names(entry.value).any(|name| name == key))
+        entries.any(|entry| placeholder::names(entry.marked_value()).any(|name| name == key))
     }
 
     /// Puts the variables that `[[service]]` declares on top of every scenario.

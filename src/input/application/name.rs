@@ -39,7 +39,7 @@ pub(crate) fn written_names(module: &Path, files: &Files) -> Vec<String> {
         let is_name = |key: &str| {
             matches!(key.strip_suffix(".application.name"), Some("spring" | "quarkus" | "micronaut"))
         };
-        let value = file.document.entries().find(|entry| is_name(entry.key))?.value.trim();
+        let value = file.document.entries().find(|entry| is_name(entry.key))?.marked_value().trim();
         let default = placeholder::body(value).and_then(|body| body.split_once(':'));
         Some(default.map_or(value, |(_, default)| default).to_owned())
     };

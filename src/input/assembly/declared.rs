@@ -54,7 +54,7 @@ impl DeclaredService {
     pub(crate) fn variables(&self) -> Vec<LayerSetting> {
         let variables = self.document.entries().map(|entry| {
             let origin = LayerOrigin::File(SettingLocation::of(entry, Editable::NONE));
-            LayerSetting::new(entry.key, entry.value.into(), origin)
+            LayerSetting::new(entry.key, entry.marked_value().into(), origin)
         });
         variables.collect()
     }

@@ -85,7 +85,7 @@ impl Document {
         };
 
         let [own_group, other_group] =
-            [self, other].map(|document| document.last("group.id").map(|entry| entry.value));
+            [self, other].map(|document| document.last("group.id").map(|entry| entry.marked_value()));
         self.is_whole_file()
             && self.declared().is_none()
             && (own_group.is_none() || own_group == other_group || client.has_certain_offset_link())
@@ -189,7 +189,7 @@ impl Grammar for LayeredGrammar {
             let setting = self.flattened.setting(index)?;
             let entry = at.entry();
             if entry.value_span == local
-                && matches!(&setting.value, LayerValue::Known(text) if text == entry.value)
+                && matches!(&setting.value, LayerValue::Known(text) if text == entry.marked_value())
             {
                 return Some(entry.value_part(part.clone()));
             }

@@ -55,8 +55,9 @@ impl ClientLayer {
 
     /// Creates a layer from all entries of a document, with their keys and values unchanged.
     pub(crate) fn of(document: &Document) -> Self {
-        let settings =
-            document.entries().map(|entry| LayerSetting::from_entry(entry.key, entry.value.into(), entry));
+        let settings = document
+            .entries()
+            .map(|entry| LayerSetting::from_entry(entry.key, entry.marked_value().into(), entry));
         Self { reports_duplicates: true, document: Some(document.shared_copy()), ..Self::new(settings) }
     }
 }

@@ -140,7 +140,7 @@ impl LayerSetting {
     /// them verbatim.
     pub(crate) fn from_entry(key: impl Into<String>, value: LayerValue, entry: Entry<'_>) -> Self {
         let key = key.into();
-        let is_verbatim = matches!(&value, LayerValue::Known(text) if text == entry.value);
+        let is_verbatim = matches!(&value, LayerValue::Known(text) if text == entry.marked_value());
         let editable = Editable { key: entry.key.ends_with(&key), value: is_verbatim, removal: true };
         Self::new(key, value, LayerOrigin::File(SettingLocation::of(entry, editable)))
     }

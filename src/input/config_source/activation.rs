@@ -28,6 +28,6 @@ pub(crate) fn profiles_at(source: &Source, offset: usize) -> Vec<String> {
     let conditions = ["spring.config.activate.on-profile", "spring.profiles"].map(relaxed_name);
     file.entries()
         .filter(|(other, at)| at.section == leaf.section && conditions.contains(&relaxed_name(other.key)))
-        .flat_map(|(condition, _)| split_list(&condition.value.replace('|', ",")))
+        .flat_map(|(condition, _)| split_list(&condition.marked_value().replace('|', ",")))
         .collect()
 }

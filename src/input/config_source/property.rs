@@ -34,7 +34,12 @@ impl Property {
             value: is_scalar && entry.line == entry.last_line,
             removal: is_scalar,
         };
-        Self { name, text: entry.value.into(), shape, location: SettingLocation::of(entry, editable) }
+        Self {
+            name,
+            text: entry.marked_value().into(),
+            shape,
+            location: SettingLocation::of(entry, editable),
+        }
     }
 
     /// Converts an environment variable to a property with the same name.

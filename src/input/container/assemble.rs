@@ -212,11 +212,11 @@ fn build_layer(document: &Document, variables: &[EnvVar]) -> ClientLayer {
     let settings = document.entries().map(|entry| {
         let variable = variables.get(&entry.key_span);
         let is_literal =
-            !entry.value.contains(UNKNOWN) && variable.is_none_or(|variable| !variable.is_computed);
+            entry.known_value().is_some() && variable.is_none_or(|variable| !variable.is_computed);
         let mut location =
             SettingLocation::of(entry, Editable { key: true, value: is_literal, removal: true });
         location.via = variable.and_then(|variable| variable.via.clone());
-        LayerSetting::new(entry.key, parse_value(entry.value), LayerOrigin::File(location))
+        LayerSetting::new(entry.key, parse_value(entry.marked_value()), LayerOrigin::File(location))
     });
     ClientLayer {
         reports_duplicates: true,

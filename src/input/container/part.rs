@@ -359,7 +359,7 @@ impl<'a> Part<'a> {
     fn add_embedded_entries(&mut self, text: &'a Embedded) {
         let settings = text.document().entries().map(|entry: Entry<'a>| ParsedEntry {
             key: entry.key.into(),
-            value: entry.value.into(),
+            value: entry.marked_value().into(),
             key_span: text.outer_span(entry.key_span),
             value_span: text.outer_span(entry.value_span),
             separator: entry.separator,

@@ -52,6 +52,6 @@ fn constant_value<'a>(client: &'a LayeredClient, key: &str) -> Option<(&'a str, 
     let setting = client.settings().rfind(|setting| setting.key == key)?;
     let LayerValue::Known(text) = &setting.value else { return None };
     let at = setting.location()?;
-    let may_vary = at.entry().value.contains(['$', '{', '<']) || client.may_override(key);
+    let may_vary = at.entry().marked_value().contains(['$', '{', '<']) || client.may_override(key);
     (!may_vary && !text.trim().is_empty()).then_some((text, at))
 }

@@ -27,7 +27,7 @@ pub fn embed(source: &Source, inner: Document, text: Arc<dyn EmbeddedText>, appl
             source,
             ParsedEntry {
                 key: entry.key.into(),
-                value: entry.value.into(),
+                value: entry.marked_value().into(),
                 key_span,
                 value_span,
                 separator: entry.separator,

@@ -15,9 +15,6 @@ use super::{
 };
 use crate::base::source::{Source, Span, escaped};
 
-/// The marker for the unknown part of a value. Unlike a placeholder, it is never taken literally.
-pub(crate) const UNKNOWN: &str = "‹unknown›";
-
 impl Document {
     /// Returns the file that contains a span of this document, and the span within that file.
     ///
@@ -137,11 +134,6 @@ impl Document {
 }
 
 impl<'a> Entry<'a> {
-    /// Returns the value, or `None` if any part of it is only known at run time.
-    pub(crate) fn known_value(&self) -> Option<&'a str> {
-        Some(self.value).filter(|value| !value.contains(UNKNOWN))
-    }
-
     /// Formats the entry's location for messages, like [`Document::describe`].
     pub(crate) fn describe(&self) -> String {
         self.document().describe_line(self.source(), self.line)

@@ -67,7 +67,8 @@ const TEXT: &str = "acks \"all\"\n[producer]\n# why\n# and how\nclient.id \"a%b\
 #[test]
 fn nested_key_is_flattened_and_keeps_its_raw_spelling() {
     let document = read(TEXT);
-    let all: Vec<_> = document.entries().map(|entry| (entry.key, entry.value, entry.raw_key())).collect();
+    let all: Vec<_> =
+        document.entries().map(|entry| (entry.key, entry.marked_value(), entry.raw_key())).collect();
     assert_eq!(all, [("acks", "all", "acks"), ("producer.client.id", "a\nb", "client.id")]);
     let parents: Vec<_> =
         document.entry(1).parents().iter().map(|span| document.source().text(*span)).collect();
@@ -86,7 +87,7 @@ fn value_range_maps_to_its_source_span() {
 #[test]
 fn entries_are_found_by_key_line_and_comment() {
     let document = read("a \"1\"\nb \"2\"\n# of the last\na \"3\"\n# of none\n");
-    assert_eq!(document.last("a").map(|entry| entry.value), Some("3"));
+    assert_eq!(document.last("a").map(|entry| entry.marked_value()), Some("3"));
     assert!(document.last("c").is_none());
     let on = |line| document.entry_on(line).map(|entry| entry.index);
     assert_eq!((on(1), on(3), on(4), on(9)), (Some(0), None, Some(2), None));

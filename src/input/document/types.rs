@@ -70,9 +70,12 @@ pub(crate) struct Bases {
     pub(crate) stacked: Document,
 }
 
+/// The marker for the unknown part of a value. Unlike a placeholder, it is never taken literally.
+pub(crate) const UNKNOWN: &str = "‹unknown›";
+
 /// A key and its value, borrowed from a document.
 ///
-/// `key` and `value` are decoded, so they may differ from the source text at their spans. A lone surrogate
+/// The key and the value are decoded, so they may differ from the source text at their spans. A lone surrogate
 /// (`\ud800` without its other half) is U+FFFD in both.
 #[derive(Clone, Copy)]
 pub struct Entry<'a> {
@@ -80,8 +83,8 @@ pub struct Entry<'a> {
     pub index: usize,
     /// The flat, decoded key that rules match against.
     pub key: &'a str,
-    /// The decoded value that the client receives.
-    pub value: &'a str,
+    /// Private, so that no caller reads the marker of an unknown value as text by accident.
+    value: &'a str,
     /// The span of the key, or of its last segment if it is nested.
     pub key_span: Span,
     /// The span of the value. If there is no value, an empty span at the end of the entry.
@@ -393,6 +396,26 @@ impl Document {
 }
 
 impl<'a> Entry<'a> {
+    /// Returns the value that the client receives, or `None` if any part of it is only known at run time.
+    #[must_use]
+    pub fn known_value(&self) -> Option<&'a str> {
+        (!self.value.contains(UNKNOWN)).then_some(self.value)
+    }
+
+    /// Returns the value with `‹unknown›` in the place of each part that is only known at run time.
+    ///
+    /// This suits printing the value, passing it to the resolver, and searching its known parts. To conclude something
+    /// about the whole value, use [`Self::known_value`]: two unknown values look equal here.
+    #[must_use]
+    pub const fn marked_value(&self) -> &'a str {
+        self.value
+    }
+
+    /// Whether the value is known to be empty.
+    pub(crate) const fn has_empty_value(&self) -> bool {
+        self.value.is_empty()
+    }
+
     /// Returns the span from the start of the key to the end of the value.
     #[must_use]
     pub fn span(&self) -> Span {

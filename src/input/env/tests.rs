@@ -13,7 +13,7 @@ fn values_are_decoded_like_compose() {
     let document = parse_env(
         "# one\n A = b # c\nexport B=\"a\\nb\\\" # c\" # d\nC='a\\n'\nD=a#b\nE=\n\nF='open\nno variable\n",
     );
-    let all: Vec<_> = document.entries().map(|entry| (entry.key, entry.value, entry.line)).collect();
+    let all: Vec<_> = document.entries().map(|entry| (entry.key, entry.marked_value(), entry.line)).collect();
     let expected = [
         ("A", "b", 2),
         ("B", "a\nb\" # c", 3),
@@ -37,7 +37,7 @@ fn systemd_unit_provides_variables_and_image() {
     let unit = "[Container]\nImage=docker.io/confluentinc/cp-kafka-connect:7.9.1\n\
                 Environment=CONNECT_GROUP__ID=a \"CONNECT_A=b c\"\nEnvironment='CONNECT_PRODUCER_ACKS=2'\n";
     let document = read(&Source::new("connect.container", unit.as_bytes().to_vec()), None);
-    let all: Vec<_> = document.entries().map(|entry| (entry.key, entry.value, entry.line)).collect();
+    let all: Vec<_> = document.entries().map(|entry| (entry.key, entry.marked_value(), entry.line)).collect();
     assert_eq!(all, [("group_id", "a", 3), ("a", "b c", 3), ("producer.acks", "2", 4)]);
     let text = |span| document.source().text(span).into_owned();
     let spans: Vec<_> =

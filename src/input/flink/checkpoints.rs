@@ -79,9 +79,11 @@ fn may_cause_commits(entry: &Entry<'_>) -> bool {
     ];
     match entry.key {
         // For `last-state`, the operator's `FlinkConfigBuilder` supplies an interval of five minutes.
-        "spec.job.upgradeMode" => !matches!(entry.value, "stateless" | "savepoint"),
-        "spec.flinkConfiguration" => !entry.value.is_empty(),
-        "spec.flinkConfiguration.execution.runtime-mode" => !entry.value.eq_ignore_ascii_case("streaming"),
-        key => WORDS.iter().any(|word| key.contains(word) || entry.value.contains(word)),
+        "spec.job.upgradeMode" => !matches!(entry.marked_value(), "stateless" | "savepoint"),
+        "spec.flinkConfiguration" => !entry.has_empty_value(),
+        "spec.flinkConfiguration.execution.runtime-mode" => {
+            !entry.marked_value().eq_ignore_ascii_case("streaming")
+        }
+        key => WORDS.iter().any(|word| key.contains(word) || entry.marked_value().contains(word)),
     }
 }

@@ -116,7 +116,8 @@ pub(super) fn map_deployments<T>(source: &Source, read: impl Fn(&Document, &[Ent
     let (document, leaves) = yaml::read_properties(source);
     let entries: Vec<Entry<'_>> = document.entries().collect();
     let resources = entries.chunk_by(|a, b| leaves[a.index].section == leaves[b.index].section);
-    let is_deployment = |entry: &Entry<'_>| entry.key == "kind" && entry.value == "FlinkDeployment";
+    let is_deployment =
+        |entry: &Entry<'_>| entry.key == "kind" && entry.known_value() == Some("FlinkDeployment");
     resources
         .filter(|resource| resource.iter().any(is_deployment))
         .map(|resource| read(&document, resource))
@@ -126,10 +127,12 @@ pub(super) fn map_deployments<T>(source: &Source, read: impl Fn(&Document, &[Ent
 /// Extracts the job name from a `FlinkDeployment` entry: the unqualified entry class, or the file name of the
 /// SQL script.
 pub(super) fn job_name<'a>(entry: &Entry<'a>) -> Option<&'a str> {
-    let is_script = Path::new(entry.value).extension().is_some_and(|extension| extension == "sql");
+    let is_script = Path::new(entry.marked_value()).extension().is_some_and(|extension| extension == "sql");
     match entry.key {
-        "spec.job.entryClass" => entry.value.rsplit('.').next().map(|name| name.trim_end_matches("Kt")),
-        "spec.job.args" if is_script => entry.value.rsplit('/').next(),
+        "spec.job.entryClass" => {
+            entry.marked_value().rsplit('.').next().map(|name| name.trim_end_matches("Kt"))
+        }
+        "spec.job.args" if is_script => entry.marked_value().rsplit('/').next(),
         _ => None,
     }
 }

@@ -71,7 +71,7 @@ pub(crate) struct OptionValue {
 
 impl From<Entry<'_>> for OptionValue {
     fn from(entry: Entry<'_>) -> Self {
-        Self { name: entry.key.into(), at: entry.into(), text: Some(entry.value.into()) }
+        Self { name: entry.key.into(), at: entry.into(), text: Some(entry.marked_value().into()) }
     }
 }
 

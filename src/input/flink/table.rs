@@ -73,7 +73,8 @@ impl<'a> TableReader<'a> {
     /// Returns the `connector` option if this is a Flink Kafka table. Tables with a `type` option are
     /// excluded: they belong to SeaTunnel or Arroyo, which use the same syntax.
     fn connector(&self) -> Option<Entry<'a>> {
-        let is_kafka = |connector: &Entry<'_>| matches!(connector.value, "kafka" | "upsert-kafka");
+        let is_kafka =
+            |connector: &Entry<'_>| matches!(connector.known_value(), Some("kafka" | "upsert-kafka"));
         let connector = self.option("connector").filter(is_kafka)?;
         self.option("type").is_none().then_some(connector)
     }
@@ -164,7 +165,7 @@ impl<'a> TableReader<'a> {
             client.gaps.push(Gap::unknown_value(guarantee.key).at(guarantee.span()));
             mark_run_time_choice(client, &guarantee.into());
         }
-        if !guarantee.value.eq_ignore_ascii_case("exactly-once") {
+        if !guarantee.marked_value().eq_ignore_ascii_case("exactly-once") {
             client.weaker_delivery = known_value(guarantee).map(|_| guarantee.into());
             return;
         }
@@ -201,7 +202,8 @@ impl<'a> TableReader<'a> {
     /// Whether the job is seen to take checkpoints, and the source commits its offsets on them.
     fn commits_on_checkpoints(&self) -> FrameworkCommits {
         let switch = self.option(&format!("{PROPERTIES}{COMMIT_ON_CHECKPOINTS}"));
-        let is_switched_off = switch.is_some_and(|option| !option.value.eq_ignore_ascii_case("true"));
+        let is_switched_off =
+            switch.is_some_and(|option| !option.marked_value().eq_ignore_ascii_case("true"));
 
         let options = self.job.script.session.map(|index| Some(OptionValue::from(self.job.entries[index?])));
         let has_checkpoints = !self.job.may_skip_checkpoints
@@ -213,8 +215,10 @@ impl<'a> TableReader<'a> {
     /// group's offsets.
     fn configure_source(&self, client: &mut LayeredClient, connector: Entry<'_>) {
         const RESET: &str = "properties.auto.offset.reset";
-        let uses_group_offsets = connector.value == "kafka"
-            && self.option("scan.startup.mode").is_none_or(|mode| mode.value == "group-offsets");
+        let uses_group_offsets = connector.known_value() == Some("kafka")
+            && self
+                .option("scan.startup.mode")
+                .is_none_or(|mode| mode.known_value() == Some("group-offsets"));
         let key = &RESET[PROPERTIES.len()..];
 
         let reset = if !uses_group_offsets {
@@ -223,7 +227,7 @@ impl<'a> TableReader<'a> {
             // The connector accepts any letter case.
             let value = known_value(option)
                 .map_or(LayerValue::Unknown, |text| LayerValue::Known(text.to_lowercase()));
-            if value == option.value.into() {
+            if value == option.marked_value().into() {
                 return;
             }
             LayerSetting::from_entry(key, value, option)
@@ -249,8 +253,8 @@ impl<'a> TableReader<'a> {
 /// Returns an option's value, or `None` if it contains a placeholder for a template or the enclosing code to
 /// fill in.
 fn known_value(option: Entry<'_>) -> Option<&str> {
-    let is_template = [UNKNOWN, "{", "%s", "%d"].iter().any(|marker| option.value.contains(marker));
-    (!is_template && !option.value.starts_with('$')).then_some(option.value)
+    let is_template = [UNKNOWN, "{", "%s", "%d"].iter().any(|marker| option.marked_value().contains(marker));
+    (!is_template && !option.marked_value().starts_with('$')).then_some(option.marked_value())
 }
 
 /// Returns whether the producer and the consumer, in that order, accept a key.

@@ -9,7 +9,7 @@ fn read_json(text: &str) -> Document {
 }
 
 fn pairs(document: &Document) -> Vec<(&str, &str)> {
-    document.entries().map(|entry| (entry.key, entry.value)).collect()
+    document.entries().map(|entry| (entry.key, entry.marked_value())).collect()
 }
 
 /// Returns the offending text and the reason for the first syntax error.
@@ -159,7 +159,7 @@ fn edits_produce_valid_json() {
 fn value_ranges_are_located_across_escapes() {
     let document = read_json(TEXT);
     let entry = document.last("x").unwrap();
-    assert_eq!(entry.value, "a\né😀b");
+    assert_eq!(entry.marked_value(), "a\né😀b");
     for (part, raw) in [
         (0..1, "a"),
         (1..2, r"\n"),

@@ -29,12 +29,16 @@ pub(crate) fn client(section: &Section<'_>) -> Option<LayeredClient> {
         return None;
     }
 
-    let entries = section.entries.iter().filter(|(_, entry)| !entry.value.is_empty());
+    let entries = section.entries.iter().filter(|(_, entry)| !entry.has_empty_value());
     let layer = ClientLayer::new(entries.filter_map(|(name, entry)| {
         let key = KeyId::all_in(Family::Librdkafka).find(|key| names_match(dotnet_key_name(*key), name))?;
         Some(
-            LayerSetting::from_entry(dotnet_key_name(key), to_librdkafka_value(key, entry.value)?, *entry)
-                .with_key_as_display_name(),
+            LayerSetting::from_entry(
+                dotnet_key_name(key),
+                to_librdkafka_value(key, entry.marked_value())?,
+                *entry,
+            )
+            .with_key_as_display_name(),
         )
     }));
     if layer.settings.is_empty() {

@@ -36,7 +36,7 @@ pub(crate) fn client(document: &Document) -> LayeredClient {
 
 /// Converts one `kcat.conf` entry to the librdkafka settings that kcat applies.
 fn settings(entry: Entry<'_>) -> Vec<LayerSetting> {
-    let value = entry.value.trim_end();
+    let value = entry.marked_value().trim_end();
     match entry.key {
         "sasl.jaas.config" if is_plain_login(value) => ["sasl.username", "sasl.password"]
             .map(|key| LayerSetting::from_entry(key, LayerValue::Unknown, entry))

@@ -14,12 +14,13 @@ use crate::{
 
 /// Builds a client that receives every entry of the section unchanged.
 pub(crate) fn verbatim_client(section: &Section<'_>, library: ClientLibrary) -> LayeredClient {
-    build_client(section, library, |_, entry| Some(entry.value.into()))
+    build_client(section, library, |_, entry| Some(entry.marked_value().into()))
 }
 
 /// Builds a client from a section that application code loads. Application-defined keys are left out.
 pub(crate) fn loaded_client(section: &Section<'_>, library: ClientLibrary) -> LayeredClient {
-    let is_passed = |key: &str, entry: Entry<'_>| is_client_setting(library.family(), key, entry.value);
+    let is_passed =
+        |key: &str, entry: Entry<'_>| is_client_setting(library.family(), key, entry.marked_value());
     let passed_value =
         |key: &str, entry: Entry<'_>| if is_passed(key, entry) { loaded_value(entry) } else { None };
     let client = build_client(section, library, passed_value);
@@ -79,7 +80,7 @@ fn is_client_setting(family: Family, key: &str, value: &str) -> bool {
 /// comments. Returns `None` if it is left empty for code to fill in.
 fn loaded_value(entry: Entry<'_>) -> Option<LayerValue> {
     let uncommented =
-        [" #", " ;"].iter().fold(entry.value, |text, mark| text.split(mark).next().unwrap_or(text));
+        [" #", " ;"].iter().fold(entry.marked_value(), |text, mark| text.split(mark).next().unwrap_or(text));
     let text = uncommented.trim().trim_matches(['"', '\'']);
     if text.is_empty() {
         return None;

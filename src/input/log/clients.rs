@@ -87,7 +87,8 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
 
     if !has_started
         && !dump.is_idempotent
-        && let Some(entry) = entries.iter().find(|entry| (entry.key, entry.value) == (IDEMPOTENCE, "true"))
+        && let Some(entry) =
+            entries.iter().find(|entry| (entry.key, entry.known_value()) == (IDEMPOTENCE, Some("true")))
     {
         mark_unproven_idempotence(&mut client, *entry, &keys);
     }
@@ -169,7 +170,7 @@ fn settings_for_entry(dump: &Dump, entry: Entry<'_>, releases: VersionSet) -> Ve
     };
     let value = parse_value(entry);
     let mut set: VersionSet = releases.iter().filter(|version| !is_default(dump, entry, *version)).collect();
-    if (entry.key, entry.value) == (IDEMPOTENCE, "true") && dump.is_idempotent {
+    if (entry.key, entry.known_value()) == (IDEMPOTENCE, Some("true")) && dump.is_idempotent {
         set = set.union(releases.intersection(idempotence_bug_releases()));
     }
     if set == releases {
@@ -208,7 +209,7 @@ fn mark_unproven_idempotence(client: &mut LayeredClient, entry: Entry<'_>, keys:
 }
 
 fn parse_value(entry: Entry<'_>) -> LayerValue {
-    match entry.value {
+    match entry.marked_value() {
         "null" => LayerValue::Unset,
         HIDDEN => LayerValue::Unknown,
         text if text.contains("...") || text.contains("***") => LayerValue::Unknown,
@@ -231,7 +232,7 @@ fn is_default(dump: &Dump, entry: Entry<'_>, version: Version) -> bool {
     let Some(definition) = key.definition(client, version) else { return true };
 
     let default = definition.default.value();
-    match (entry.key, entry.value) {
+    match (entry.key, entry.marked_value()) {
         (IDEMPOTENCE, "false") if dump.was_downgraded => true,
         ("acks", "-1") => default.as_text() == Some("all"),
         ("client.id", id) => is_generated_id(dump, id),

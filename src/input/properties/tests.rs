@@ -2,7 +2,7 @@ use super::*;
 use crate::input::document::{Change, NewEntry};
 
 fn pairs(text: &str) -> Vec<(String, String)> {
-    read_text(text).entries().map(|e| (e.key.to_owned(), e.value.to_owned())).collect()
+    read_text(text).entries().map(|e| (e.key.to_owned(), e.marked_value().to_owned())).collect()
 }
 
 /// The expected pairs were recorded from `java.util.Properties.load` in JDK 17.
@@ -60,8 +60,8 @@ fn apply_change(text: &str, change: &Change) -> String {
 
 #[test]
 fn a_surrogate_is_paired_only_with_another_unicode_escape() {
-    assert_eq!(read_text(r"a=\ud83d\ude00").entry(0).value, "\u{1f600}");
-    assert_eq!(read_text(r"a=\ud83d--de00").entry(0).value, "\u{fffd}--de00");
+    assert_eq!(read_text(r"a=\ud83d\ude00").entry(0).marked_value(), "\u{1f600}");
+    assert_eq!(read_text(r"a=\ud83d--de00").entry(0).marked_value(), "\u{fffd}--de00");
 }
 
 #[test]

@@ -238,7 +238,7 @@ impl<'a> QuarkusFiles<'a> {
             let ordinal = file
                 .document
                 .last("config_ordinal")
-                .and_then(|entry| entry.value.trim().parse::<u16>().ok())
+                .and_then(|entry| entry.known_value()?.trim().parse::<u16>().ok())
                 .map_or(ordinal, usize::from);
             self.all.push(QuarkusFile {
                 ordinal,

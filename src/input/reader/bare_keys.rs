@@ -113,8 +113,8 @@ fn gap_for_served_weak_key(file: &Document, path: &Path, loading: Loading<'_>, f
 
     let names: HashSet<_> = possible_client_keys(file, loading).into_iter().map(KeyId::name).collect();
     let bare = file.entries().filter(|entry| names.contains(entry.key));
-    let mut weak =
-        bare.filter_map(|entry| Some((entry, Weakening::of(entry.key, entry.value)?.guarantee.role())));
+    let mut weak = bare
+        .filter_map(|entry| Some((entry, Weakening::of(entry.key, entry.marked_value())?.guarantee.role())));
     let (entry, role) = weak.next()?;
 
     // A gap without a role concerns both producers and consumers.

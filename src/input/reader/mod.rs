@@ -126,6 +126,6 @@ pub(crate) mod tests {
         let text = "\u{feff}spring:\n  kafka:\n    client-id: a\n";
         let bytes = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
         let document = super::read(crate::base::source::Source::new("application.yml", bytes));
-        assert_eq!(document.entries().next().map(|entry| (entry.line, entry.value)), Some((3, "a")));
+        assert_eq!(document.entries().next().map(|entry| (entry.line, entry.marked_value())), Some((3, "a")));
     }
 }

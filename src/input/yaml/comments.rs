@@ -59,7 +59,8 @@ fn is_same_file(name: &str, old: &Embedded, new: &Embedded, depth: usize) -> boo
         let [old, new] = [old, new].map(|file| file.document().source());
         return depth < MAX_DEPTH && compare_files(old, new, depth + 1).unwrap_or(true);
     }
-    let [old, new] = [old, new].map(|file| file.document().entries().map(|entry| (entry.key, entry.value)));
+    let [old, new] =
+        [old, new].map(|file| file.document().entries().map(|entry| (entry.key, entry.marked_value())));
     // `sasl.jaas.config` and `jaas.conf` are only named like properties files.
     is_properties(name) && !name.contains("jaas") && old.eq(new)
 }

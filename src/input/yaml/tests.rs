@@ -10,7 +10,7 @@ pub(super) fn read_yaml(text: impl AsRef<[u8]>) -> Document {
 }
 
 fn pairs(document: &Document) -> Vec<(&str, &str)> {
-    document.entries().map(|entry| (entry.key, entry.value)).collect()
+    document.entries().map(|entry| (entry.key, entry.marked_value())).collect()
 }
 
 fn syntax_error(document: &Document) -> Option<(String, String)> {
@@ -250,7 +250,7 @@ fn reads_properties_from_quoted_and_folded_scalars() {
 fn maven_placeholders_parse_as_strings() {
     let document = read_yaml("spring.kafka:\n  version: @project.version@\n  client-id: [@a.b@, 'x: @c@']\n");
     assert_eq!(syntax_error(&document), None);
-    let values: Vec<&str> = document.entries().map(|entry| entry.value).collect();
+    let values: Vec<&str> = document.entries().map(|entry| entry.marked_value()).collect();
     assert_eq!(values, ["@project.version@", "@a.b@", "x: @c@"]);
 }
 

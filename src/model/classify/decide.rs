@@ -25,7 +25,10 @@ const ROCKETMQ_CONNECT: &str = "org.apache.rocketmq.connect.";
 pub(super) fn infer_kind(document: &Document, tally: &Tally<'_>) -> InferredKind {
     let name = FileName::of(document.file_name());
     let is_kafka = has_client_keys(document, tally, &name);
-    if document.last("connector.class").is_some_and(|class| class.value.starts_with(ROCKETMQ_CONNECT)) {
+    if document
+        .last("connector.class")
+        .is_some_and(|class| class.marked_value().starts_with(ROCKETMQ_CONNECT))
+    {
         return (Kind::NotKafka, "it is a connector of RocketMQ Connect".into());
     }
     if let Some(reader) = document.client_kind() {
@@ -84,11 +87,12 @@ pub(super) fn infer_kind(document: &Document, tally: &Tally<'_>) -> InferredKind
 /// `${?NAME}` for optional environment overrides.
 fn detect_hocon(document: &Document, tally: &Tally<'_>) -> Option<InferredKind> {
     let kind = Kind::Dialect(Dialect::Hocon);
-    if let Some(entry) = document.entries().find(|entry| entry.value.trim_start().starts_with("${?")) {
+    if let Some(entry) = document.entries().find(|entry| entry.marked_value().trim_start().starts_with("${?"))
+    {
         return Some((kind, format!("line {} has an optional environment substitution", entry.line)));
     }
     let is_text = |entry: &Entry<'_>| {
-        let value = entry.value.trim();
+        let value = entry.marked_value().trim();
         !matches!(value, "true" | "false") && value.parse::<f64>().is_err()
     };
     let is_quoted = tally.count(KeyMark::Quoted) as usize * 2 > document.entries().filter(is_text).count();

@@ -154,7 +154,7 @@ pub(super) fn is_delivery_setting(key: KeyId, entry: Entry<'_>, is_kafka_file: b
     let names_kafka = || mentions(entry.key, "kafka producer consumer");
     match key {
         key::RETRIES => entry.key.ends_with("producer.retries"),
-        key::ISOLATION_LEVEL => names_kafka() || (is_kafka_file && entry.value.starts_with("read_")),
+        key::ISOLATION_LEVEL => names_kafka() || (is_kafka_file && entry.marked_value().starts_with("read_")),
         key => decides_guarantee(key) && (is_kafka_file || names_kafka()),
     }
 }

@@ -123,8 +123,8 @@ pub(super) fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document>
     let mut layer = ClientLayer::of(file);
     for (entry, prefix, key) in respelled() {
         let value = match key {
-            key::ISOLATION_LEVEL => entry.value.to_lowercase().replace("read-", "read_"),
-            _ => entry.value.into(),
+            key::ISOLATION_LEVEL => entry.marked_value().to_lowercase().replace("read-", "read_"),
+            _ => entry.marked_value().into(),
         };
         layer.settings[entry.index] =
             LayerSetting::from_entry(format!("{prefix}{}", key.name()), value.as_str().into(), entry);
@@ -136,7 +136,7 @@ pub(super) fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document>
 pub(super) fn renamed(entry: Entry<'_>, key: String) -> LayerSetting {
     match entry.setting() {
         Some(setting) => LayerSetting { key, ..setting.clone() },
-        None => LayerSetting::from_entry(key, entry.value.into(), entry),
+        None => LayerSetting::from_entry(key, entry.marked_value().into(), entry),
     }
 }
 

@@ -46,9 +46,9 @@ impl<'a> Tally<'a> {
             };
             // Confluent's template for every client has acks=all and session.timeout.ms.
             let is_from_template = named_for == Some(Client::Consumer)
-                && (name, entry.value) == ("acks", "all")
+                && (name, entry.known_value()) == ("acks", Some("all"))
                 && document.last("session.timeout.ms").is_some();
-            marks::for_each_mark(name, entry.value, |mark| {
+            marks::for_each_mark(name, entry.marked_value(), |mark| {
                 if !(is_from_template && matches!(mark, KeyMark::Producer)) {
                     add(mark);
                 }

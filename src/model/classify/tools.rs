@@ -24,13 +24,14 @@ const TOOL_SIGNATURES: [(Dialect, &str, &str); 10] = [
 /// Identifies the tool that a file configures, provided that the file mentions Kafka.
 pub(super) fn detect_tool(document: &Document) -> Option<(Dialect, String)> {
     memmem::find(document.source().bytes(), b"kafka")?;
-    let mentions_kafka = |entry: Entry<'_>| entry.key.contains("kafka") || entry.value.contains("kafka");
+    let mentions_kafka =
+        |entry: Entry<'_>| entry.key.contains("kafka") || entry.marked_value().contains("kafka");
     document.entries().any(mentions_kafka).then_some(())?;
     let (dialect, entry) = document.entries().find_map(|entry| {
         let last = entry.key.rsplit('.').next().unwrap_or_default();
         let matches_entry = |(_, name, value): &&(Dialect, &str, &str)| {
             let is_named = if name.ends_with('.') { entry.key.starts_with(name) } else { last == *name };
-            is_named && entry.value.starts_with(value)
+            is_named && entry.marked_value().starts_with(value)
         };
         TOOL_SIGNATURES.iter().find(matches_entry).map(|(dialect, ..)| (*dialect, entry))
     })?;

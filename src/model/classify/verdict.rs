@@ -18,7 +18,7 @@ pub(super) fn format_reason(tally: &Tally<'_>, marks: &[KeyMark], description: &
         Some(entry) => {
             let name = intended_key(entry);
             // If the line has no separator, a secret may directly follow the key.
-            let secret = if entry.value.is_empty() { secret_in_key(name) } else { None };
+            let secret = if entry.has_empty_value() { secret_in_key(name) } else { None };
             let hidden = if secret.is_some() { HIDDEN } else { "" };
             format!(
                 "{}{hidden} on line {} {description}",

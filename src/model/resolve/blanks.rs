@@ -59,7 +59,9 @@ pub(crate) fn is_blank_template<'a>(
     };
     !has(&[key::KEY_SERIALIZER, key::VALUE_SERIALIZER, key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER], false)
         || entries.clone().filter(is_left_empty).count() > 1
-        || entries.clone().any(|(entry, key)| key.is_some_and(|key| is_placeholder_of(key, entry.value)))
+        || entries
+            .clone()
+            .any(|(entry, key)| key.is_some_and(|key| is_placeholder_of(key, entry.marked_value())))
 }
 
 /// Marks the failures that an intentionally empty value causes as uncertain.
@@ -110,5 +112,5 @@ fn is_deployed_key(name: &str) -> bool {
 }
 
 fn is_blank(entry: &Entry<'_>) -> bool {
-    java_trim(entry.value).is_empty()
+    java_trim(entry.marked_value()).is_empty()
 }

@@ -45,7 +45,7 @@ impl<'a> ResolvedClient<'a> {
     /// Whether `key` gets a new random value each time the application starts.
     pub(crate) fn is_random(&self, key: KeyId) -> bool {
         self.entry(key).is_some_and(|entry| {
-            entry.value.contains("${random.")
+            entry.marked_value().contains("${random.")
                 || entry.setting().is_some_and(|setting| setting.value == client::LayerValue::Random)
         })
     }

@@ -68,7 +68,8 @@ impl<'a> ClientConfig<'a> {
                 continue;
             }
 
-            let connector = if has_several { document.last("name").map(|entry| entry.value) } else { None };
+            let connector =
+                if has_several { document.last("name").map(|entry| entry.marked_value()) } else { None };
             let template = Template::of(document);
             let parse_failure = startup::parse_failure(document);
             let complete = is_complete(document, complete);

@@ -32,7 +32,7 @@ impl<'a> ClientSettings<'a> {
     pub(crate) fn new(view: &View, document: &'a Document) -> Self {
         let explicit = view.seen.iter().map(|visible| {
             let entry = document.entry(visible.entry);
-            let value = if is_left_blank_in_form(entry) { UNKNOWN } else { entry.value };
+            let value = if is_left_blank_in_form(entry) { UNKNOWN } else { entry.marked_value() };
             RawSetting::from_entry(&entry.key[visible.prefix..], value, visible.entry)
         });
         Self {

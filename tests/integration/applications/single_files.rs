@@ -108,7 +108,7 @@ fn settings_for_release(part: &Document, version: Version) -> Settings {
         .entries()
         // A property that Spring Boot does not recognise is not a client setting.
         .filter(|entry| entry.key != entry.raw_key())
-        .map(|entry| RawSetting::from_entry(entry.key, entry.value, entry.index))
+        .map(|entry| RawSetting::from_entry(entry.key, entry.marked_value(), entry.index))
         .collect();
     let settings = settings_on_release(part, &explicit, version);
     let is_from_boot =
@@ -130,7 +130,7 @@ fn format_clients(document: &Document) -> Vec<String> {
     let part = |part: &Document| {
         let profile = part.profile(None).map_or(String::new(), |profile| format!("@{profile}"));
         let settings: Vec<String> =
-            part.entries().map(|entry| format!(" {}={}", entry.key, entry.value)).collect();
+            part.entries().map(|entry| format!(" {}={}", entry.key, entry.marked_value())).collect();
         format!("{:?}{profile}:{}", part.client_kind().unwrap_or(ClientKind::Clients), settings.concat())
     };
     document.parts().iter().map(part).collect()

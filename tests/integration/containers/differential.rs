@@ -96,8 +96,9 @@ fn resolve_with_ackward(projects: &Project, rejected: &[String]) -> BTreeMap<u64
     let mut answers: BTreeMap<u64, ResolvedServices> = BTreeMap::new();
     for (_, document) in Reading::prepare(&scope, &mut NoNotices).unwrap().read(&mut NoNotices) {
         for worker in document.parts().iter().filter(|part| part.source_kind(None) == Some("compose")) {
-            let settings =
-                worker.entries().map(|entry| (entry.key.to_owned(), entry.value.trim_start().to_owned()));
+            let settings = worker
+                .entries()
+                .map(|entry| (entry.key.to_owned(), entry.marked_value().trim_start().to_owned()));
             let workers = answers.entry(seed(document.source().name())).or_default().get_or_insert_default();
             workers.insert((
                 image_tag(worker.release().map_or("", |release| &release.because)),
@@ -134,7 +135,7 @@ fn assert_matches_compose(projects: &Project, seeds: Range<u64>, answers: Vec<Re
 fn reparse_as_properties(answer: ResolvedServices) -> ResolvedServices {
     let read = |(key, value): (String, String)| {
         let file = properties::read(Source::new("", format!("key={value}").into_bytes()));
-        (key, file.entry(0).value.trim_start().to_owned())
+        (key, file.entry(0).marked_value().trim_start().to_owned())
     };
     let workers = answer?.into_iter().filter(|(_, variables)| !variables.is_empty());
     // A tag that is not a version does not identify a release.

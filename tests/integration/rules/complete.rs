@@ -194,7 +194,7 @@ fn a_startup_failure_is_reported_if_and_only_if_the_client_throws() {
         let raw_settings: Vec<RawSetting<'_>> = view
             .settings(&document)
             .zip(&view.seen)
-            .map(|((key, entry), visible)| RawSetting::from_entry(key, entry.value, visible.entry))
+            .map(|((key, entry), visible)| RawSetting::from_entry(key, entry.marked_value(), visible.entry))
             .collect();
         let Some(effective) = resolve(*role, version, &raw_settings, true) else { continue };
         let verdict = effective.construction().verdict;
@@ -296,7 +296,9 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
         {
             let settings = view.settings(&document).zip(&view.seen);
             let raw_settings: Vec<RawSetting<'_>> = settings
-                .map(|((key, entry), visible)| RawSetting::from_entry(key, entry.value, visible.entry))
+                .map(|((key, entry), visible)| {
+                    RawSetting::from_entry(key, entry.marked_value(), visible.entry)
+                })
                 .collect();
             let Some(effective) = resolve(view.role, version, &raw_settings, true) else { continue };
             let verdict = effective.construction().verdict;

@@ -193,7 +193,7 @@ fn is_unchanged(
             entries.extend(document.last_by_raw_key(key));
         }
         match value {
-            Some(value) => entries.iter().any(|entry| matches_stored_value(value, key, entry.value)),
+            Some(value) => entries.iter().any(|entry| matches_stored_value(value, key, entry.marked_value())),
             None => entries.is_empty(),
         }
     })

@@ -369,7 +369,7 @@ mod tests {
         for (index, (name, text)) in files.iter().enumerate() {
             let document = reader::read(Source::new(*name, text.as_bytes().to_vec()));
             for entry in document.entries() {
-                if entry.value.contains('1') || entry.value.contains("hunter2") {
+                if entry.marked_value().contains('1') || entry.marked_value().contains("hunter2") {
                     report.findings.push(finding(index, entry.key, entry.span()));
                 }
             }

@@ -44,8 +44,8 @@ impl Redaction {
             if has_setting_name(entry) {
                 self.reveal_literals(&fragments, entry.key_span, entry.key);
             }
-            if is_public_setting(entry.key, entry.value) {
-                self.reveal_literals(&fragments, entry.value_span, entry.value);
+            if is_public_setting(entry.key, entry.marked_value()) {
+                self.reveal_literals(&fragments, entry.value_span, entry.marked_value());
             }
         }
 

@@ -161,7 +161,7 @@ impl Redaction {
             for parent in entry.parents() {
                 self.reveal(*parent);
             }
-            if !entry.value.is_empty() && is_public_setting(entry.key, entry.value) {
+            if !entry.has_empty_value() && is_public_setting(entry.key, entry.marked_value()) {
                 self.reveal(entry.value_span);
                 referenced.extend(placeholder_names(entry));
             }

@@ -85,7 +85,7 @@ pub(super) fn check_protocol(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 /// string as the password.
 pub(super) fn check_event_hubs_user(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let (_, entry) = cx.entry(KeyRef::Own(key::SASL_JAAS_CONFIG))?;
-    let jaas = entry.value;
+    let jaas = entry.marked_value();
     let is_azure = jaas.contains("Endpoint=sb://")
         || cx.bootstrap_addresses().iter().any(|address| address.contains(EVENT_HUBS_DOMAIN));
     if !is_azure || !jaas.contains("PlainLoginModule") {

@@ -42,7 +42,7 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
         .filter(|entry| is_read(entry) && lines.insert((entry.raw_key(), entry.span())))
     {
         let Some(earlier) = seen.insert(entry.raw_key(), entry) else { continue };
-        let is_repeat = entry.trimmed() == earlier.trimmed();
+        let is_repeat = entry.trimmed_marked_value() == earlier.trimmed_marked_value();
         let is_name = file.role == Role::Connector && are_outer_and_inner_name(file.document, earlier, entry);
         if is_repeat && is_name {
             continue;

@@ -86,7 +86,7 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
         (Reason::FrameworkValueRefused, Some(entry)) if !entry.is_malformed => {
             let (expected, suggestion) = match file.framework().valid_values(name, version) {
                 Some(Accepts::Value(kind, validator)) => {
-                    (accepted::describe_type(kind, validator), suggest_value(validator, entry.value))
+                    (accepted::describe_type(kind, validator), suggest_value(validator, entry.marked_value()))
                 }
                 Some(Accepts::Text(text)) => (text.to_owned(), None),
                 None => return,
@@ -136,7 +136,7 @@ fn report_provider_failure(cx: &mut FileContext<'_>, refusal: &Refusal) {
         |key: &str| key.contains("config.providers.") && key.ends_with(".param.allowed.paths");
     let is_cause = |entry: &Entry<'_>| match refusal.reason {
         Reason::ConfigProviderClass => entry.key.ends_with(part),
-        _ => is_allow_list(entry.key) && entry.value.split(',').any(|path| path == part),
+        _ => is_allow_list(entry.key) && entry.marked_value().split(',').any(|path| path == part),
     };
     let Some(entry) = cx.file.document.entries().rfind(is_cause) else { return };
     for rule in Rule::for_reason(refusal.reason) {
@@ -176,7 +176,11 @@ pub(super) fn check_key_release(cx: &mut FileContext<'_>, framework: Framework, 
     cx.report_at(FileRule::KeyOfEarlierRelease, entry)
         .only_on(unsupported.iter().filter(|version| *version > last).collect())
         // Images and old guides still set the former default, which is harmless.
-        .grade_if(framework.is_default(entry.key, last, entry.value), Severity::Info, Outcome::Ignored)
+        .grade_if(
+            framework.is_default(entry.key, last, entry.marked_value()),
+            Severity::Info,
+            Outcome::Ignored,
+        )
         .arg(Argument::Release, last)
         .arg(Argument::Meant, replacement);
 }

@@ -122,7 +122,7 @@ fn check_known_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, key: 
     let is_prefixed = Client::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
     let rule = if is_prefixed { FileRule::PrefixedKeyOfOtherClient } else { FileRule::KeyOfOtherClient };
     report_misnamed_key(cx, rule, entry, unsupported, None)
-        .corrects(Correction::moves(key.name(), Some(entry.value)))
+        .corrects(Correction::moves(key.name(), Some(entry.marked_value())))
         .arg(Argument::Owner, clients_with_key(key).join(" and "));
 }
 
@@ -185,8 +185,9 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
     }
 
     // A single word, such as `Retries`, may well be the application's own key.
-    let is_plausible =
-        |key: &KeyId| is_read(*key) && (key.name().contains('.') || accepts_value(*key, entry.value));
+    let is_plausible = |key: &KeyId| {
+        is_read(*key) && (key.name().contains('.') || accepts_value(*key, entry.marked_value()))
+    };
     if let Some(key) = normalize_key_style(name).filter(is_plausible) {
         // An application may keep settings under its own names, next to the client's.
         if !file.is_prefixed() && !file.sets_key(key) {
@@ -228,7 +229,7 @@ fn codec_level_key(file: &RuleInput<'_>, name: &str) -> Option<KeyId> {
         return None;
     }
     let codec = file.get(key::COMPRESSION_TYPE.name())?;
-    KeyId::named(&format!("compression.{}.level", codec.trimmed()))
+    KeyId::named(&format!("compression.{}.level", codec.trimmed_marked_value()))
 }
 
 fn is_internal(key: KeyId) -> bool {
@@ -273,7 +274,7 @@ pub(super) fn check_client_separator(
     is_read: impl Fn(KeyId) -> bool,
 ) -> bool {
     // The parser splits such a line at the first space of a login module, or at the colon of an address.
-    if !entry.value.is_empty() && !matches!(entry.separator, Separator::Blank | Separator::Colon) {
+    if !entry.has_empty_value() && !matches!(entry.separator, Separator::Blank | Separator::Colon) {
         return false;
     }
     let Some((key, end)) = key_with_trailing_text(entry.key).filter(|(key, _)| is_read(*key)) else {
@@ -282,12 +283,12 @@ pub(super) fn check_client_separator(
 
     let is_address = key == key::BOOTSTRAP_SERVERS
         && entry.separator == Separator::Colon
-        && split_list(entry.value).next().is_some_and(is_digits);
+        && split_list(entry.marked_value()).next().is_some_and(is_digits);
     let is_login = key == key::SASL_JAAS_CONFIG && entry.separator == Separator::Blank;
     let (name, value) = entry.key.split_at(end);
     let is_secret = secret_in_key(entry.key).is_some();
     let has_valid_value = || has_distinctive_values(key) && accepts_value(key, value);
-    let has_value_in_key = (entry.value.is_empty() || is_login) && (is_secret || has_valid_value());
+    let has_value_in_key = (entry.has_empty_value() || is_login) && (is_secret || has_valid_value());
     if !is_address && !has_value_in_key {
         return false;
     }
@@ -306,7 +307,7 @@ pub(super) fn check_client_separator(
 pub(super) fn check_framework_separator(cx: &mut FileContext<'_>, entry: Entry<'_>) -> bool {
     let before_boolean = ["true", "false"].iter().find_map(|value| entry.key.strip_suffix(value));
     let name = before_boolean.unwrap_or(entry.key.trim_end_matches(|char: char| char.is_ascii_digit()));
-    let is_missing = entry.value.is_empty()
+    let is_missing = entry.has_empty_value()
         && name.len() < entry.key.len()
         && KeyId::named(name).is_none()
         && cx.file.is_relevant_key(name);
@@ -341,11 +342,11 @@ fn report_misnamed_key<'c, 'a>(
     intended: Option<KeyId>,
 ) -> FindingBuilder<'c, 'a> {
     let file = cx.file;
-    let intended = intended.map(|key| store_key_for_value(key, entry.trimmed()));
+    let intended = intended.map(|key| store_key_for_value(key, entry.trimmed_marked_value()));
     let Grade { severity, outcome } = grade_misnamed_key(cx, rule, entry, releases, intended);
     let report = cx.report_at(rule, entry).only_on(releases).grade(severity, outcome);
     if rule == FileRule::StreamsKeyInClient {
-        return report.corrects(Correction::moves(entry.key, Some(entry.value)));
+        return report.corrects(Correction::moves(entry.key, Some(entry.marked_value())));
     }
     let Some(intended) = intended else { return report };
 
@@ -359,7 +360,7 @@ fn report_misnamed_key<'c, 'a>(
     // A value such as `kafka.serializer.StringEncoder` names a Scala client class, which no new key accepts.
     let keeps_value = Foreign::named(name).is_none_or(|foreign| foreign.takes_value)
         && can_mean(intended, entry)
-        && !entry.value.starts_with("kafka.");
+        && !entry.marked_value().starts_with("kafka.");
     // Renaming cannot finish a file of the Scala client: its serializers and modes have no equivalent.
     let needs_scala = || file.is_scala && file.document.entries().any(|other| is_scala_only(other.key));
     let change = if keeps_value && !needs_scala() { entry.with_key(&renamed) } else { None };
@@ -387,12 +388,12 @@ fn store_key_for_value(intended: KeyId, value: &str) -> KeyId {
 
 /// Whether an entry's value is one that `key` can have. A rename would otherwise stop a client that starts today.
 fn can_mean(key: KeyId, entry: Entry<'_>) -> bool {
-    if is_placeholder(entry.value) {
+    if is_placeholder(entry.marked_value()) {
         return true;
     }
     let mut definitions = Client::ALL.into_iter().flat_map(|client| key.definitions(client));
-    key.takes_value_in(Family::Java, entry.value)
-        && definitions.any(|definition| is_valid_for(definition, entry.value))
+    key.takes_value_in(Family::Java, entry.marked_value())
+        && definitions.any(|definition| is_valid_for(definition, entry.marked_value()))
 }
 
 fn is_scala_only(name: &str) -> bool {

@@ -27,11 +27,12 @@ pub(super) fn check_credentials_source(cx: &mut FileContext<'_>) {
         let is_read = source.is_some_and(|source| !source.equals_ignore_case("URL"));
         // Kafka's own converters use no registry.
         let converter = prefix.strip_suffix('.').and_then(|key| file.get(key));
-        let needs_credentials = get("schema.registry.url").is_some_and(|url| !url.value.contains('@'))
+        let needs_credentials = get("schema.registry.url")
+            .is_some_and(|url| !url.marked_value().contains('@'))
             && converter.is_none_or(|class| {
                 class.literal().is_some_and(|name| !name.starts_with("org.apache.kafka."))
             });
-        if needs_credentials && !is_read && !entry.trimmed().is_empty() {
+        if needs_credentials && !is_read && !entry.trimmed_marked_value().is_empty() {
             let source_key = format!("{prefix}basic.auth.credentials.source");
             cx.report_at(FileRule::RegistryLoginUnread, entry)
                 .keys([entry.key, &source_key])
@@ -43,7 +44,7 @@ pub(super) fn check_credentials_source(cx: &mut FileContext<'_>) {
 /// Reports a Schema Registry URL that `java.net.URL` rejects.
 pub(super) fn check_url_scheme(cx: &mut FileContext<'_>) {
     for entry in cx.file.entries_where(|entry| converter_prefix(entry.key, "schema.registry.url").is_some()) {
-        let mut addresses = entry.value.split(',').filter_map(literal);
+        let mut addresses = entry.marked_value().split(',').filter_map(literal);
         if let Some(address) = addresses.find(|address| address.contains(':') && !address.contains("://")) {
             cx.report_at(FileRule::RegistryAddressWithoutScheme, entry)
                 .arg(Argument::Part, display_value(entry.key, address));

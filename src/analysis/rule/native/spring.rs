@@ -33,8 +33,8 @@ pub(super) fn check_properties(cx: &mut FileContext<'_>) {
 
 /// Checks an entry that is for Spring or its serializers rather than for the client.
 fn check_property(cx: &mut FileContext<'_>, entry: Entry<'_>) {
-    if entry.key == "spring.json.trusted.packages" && entry.value.contains(['"', '\'']) {
-        let unquoted = entry.with_value(&entry.value.replace(['"', '\''], ""));
+    if entry.key == "spring.json.trusted.packages" && entry.marked_value().contains(['"', '\'']) {
+        let unquoted = entry.with_value(&entry.marked_value().replace(['"', '\''], ""));
         cx.report_at(FileRule::TrustedPackagesQuoted, entry).fix(unquoted);
     } else if let Some(intended) = spring::correct_misplaced_property(entry.key) {
         report_misplaced(cx, entry, intended);
@@ -82,7 +82,7 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: Entry<'_>, intended: String
         let others: Vec<Entry<'_>> = lines.collect();
         let keys = [&entry].into_iter().chain(&others).map(|line| line.key);
         let corrections = others.iter().filter_map(|line| {
-            Correction::moves(&spring::correct_misplaced_property(line.key)?, Some(line.value))
+            Correction::moves(&spring::correct_misplaced_property(line.key)?, Some(line.marked_value()))
         });
         report_unknown(cx, entry, intended).keys(keys).related(&others).corrects(corrections);
     }
@@ -117,11 +117,13 @@ fn check_binding_brokers(cx: &mut FileContext<'_>) {
 fn check_manual_ack(cx: &mut FileContext<'_>, mode: Entry<'_>) {
     let is_manual = is_manual_ack_mode(mode);
     let commits = cx.file.document.last("enable.auto.commit");
-    let commits = commits.filter(|entry| is_manual && entry.value.trim().eq_ignore_ascii_case("true"));
+    let commits = commits.filter(|entry| {
+        is_manual && entry.known_value().is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
+    });
     if let Some(commits) = commits {
         cx.report_at(FileRule::ManualAckWithAutoCommit, commits)
             .related(&[mode])
-            .arg(Argument::Given, mode.value);
+            .arg(Argument::Given, mode.marked_value());
     }
 }
 
@@ -167,7 +169,8 @@ fn check_unknown_name(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str) {
         }
         // Only the value distinguishes a misspelled `value-serializer` from a deserializer in the wrong block.
         (None, None)
-            if is_same_serde_kind(rest, entry.value) && matches!(&*client, "producer." | "consumer.") =>
+            if is_same_serde_kind(rest, entry.marked_value())
+                && matches!(&*client, "producer." | "consumer.") =>
         {
             let other = if client == "producer." { "consumer" } else { "producer" };
             spring::documented_name(&format!("{other}.{rest}"))
@@ -190,7 +193,7 @@ fn report_unknown<'c, 'a>(
 ) -> FindingBuilder<'c, 'a> {
     let report = cx.report_at(FileRule::KeyUnknownToSpring, entry).variant(Variant::Unknown);
     report
-        .corrects(Correction::moves(&intended, Some(entry.value)))
+        .corrects(Correction::moves(&intended, Some(entry.marked_value())))
         .arg(Argument::Key, entry.raw_key())
         .arg(Argument::Meant, spring::match_name_style(entry.raw_key(), intended))
 }

@@ -14,7 +14,8 @@ use crate::{
 /// Reports paths that start with `~/`, which Java does not expand.
 pub(super) fn check_home_paths(cx: &mut FileContext<'_>) {
     for key in ["state.dir", "offset.storage.file.filename", "plugin.path"] {
-        let has_tilde = |entry: &Entry<'_>| split_list(entry.value).any(|path| path.starts_with("~/"));
+        let has_tilde =
+            |entry: &Entry<'_>| split_list(entry.marked_value()).any(|path| path.starts_with("~/"));
         if let Some(entry) = cx.file.get(key).filter(has_tilde) {
             cx.report_at(FileRule::HomeNotExpanded, entry);
         }
@@ -31,8 +32,9 @@ pub(super) fn check_state_directory(cx: &mut FileContext<'_>) {
     };
 
     match cx.file.get(key) {
-        Some(entry) if is_temporary(entry.trimmed()) => {
-            cx.report_at(FileRule::StateInTemporaryFolder, entry).arg(Argument::Part, entry.trimmed());
+        Some(entry) if is_temporary(entry.trimmed_marked_value()) => {
+            cx.report_at(FileRule::StateInTemporaryFolder, entry)
+                .arg(Argument::Part, entry.trimmed_marked_value());
         }
         None if is_streams && cx.options.complete => {
             cx.report_absent(FileRule::StateInTemporaryFolder, key)
@@ -56,7 +58,9 @@ pub(super) fn check_single_replica(cx: &mut FileContext<'_>) {
             || key.ends_with(".topic.replication.factor")
             || (key.starts_with("topic.creation.") && key.ends_with(".replication.factor"))
     };
-    let single = cx.file.entries_where(|entry| is_replication_factor(entry.key) && entry.trimmed() == "1");
+    let single = cx
+        .file
+        .entries_where(|entry| is_replication_factor(entry.key) && entry.trimmed_marked_value() == "1");
 
     if !single.is_empty() {
         cx.report_all(FileRule::TopicsWithOneCopy, &single).list_keys();

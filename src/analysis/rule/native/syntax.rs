@@ -94,7 +94,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
 
 /// Whether a SASL setting is just a pair of quotes, as it often is for a client that does not authenticate.
 fn is_empty_login(entry: Entry<'_>) -> bool {
-    entry.key.starts_with("sasl.") && entry.value.trim_matches([' ', '"', '\'']).is_empty()
+    entry.key.starts_with("sasl.") && entry.marked_value().trim_matches([' ', '"', '\'']).is_empty()
 }
 
 /// Describes why the parser joined a line to the previous one.
@@ -193,7 +193,8 @@ fn corrections(document: &Document, problem: &SyntaxProblem, entry: Entry<'_>) -
     /// quadratic time.
     const MAX_VALUE_BYTES: usize = 1024;
 
-    let value = if entry.value.len() > MAX_VALUE_BYTES { UNKNOWN } else { entry.trimmed() };
+    let value =
+        if entry.marked_value().len() > MAX_VALUE_BYTES { UNKNOWN } else { entry.trimmed_marked_value() };
     if let Some(key) = intended_name(problem, entry) {
         // The value of `export KEY=VALUE` is the whole assignment.
         let is_assignment = matches!(problem.kind, SyntaxKind::ShellAssignment { .. });

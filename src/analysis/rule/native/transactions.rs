@@ -86,7 +86,7 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let is_per_partition = Host::of(document) == Some(Host::Spring)
         && cx.own.effective.version < release!("3.3.0")
         && !document.client()?.serves_no_listener;
-    (!may_vary && !is_per_partition && !entry.trimmed().is_empty()).then(|| {
+    (!may_vary && !is_per_partition && !entry.trimmed_marked_value().is_empty()).then(|| {
         ClientProblem::new([key::TRANSACTIONAL_ID])
             .variant(Variant::Replicas)
             .arg(Argument::Key, display_key(entry.raw_key()))
@@ -125,7 +125,9 @@ fn entry_enabling_transactions(document: &Document, role: Role) -> Option<Entry<
         Role::ConnectWorker => ("exactly.once.source.support", "enabled"),
         _ => (key::TRANSACTIONAL_ID.name(), ""),
     };
-    document.last(key).filter(|entry| !entry.value.is_empty() && entry.trimmed().starts_with(prefix))
+    document
+        .last(key)
+        .filter(|entry| !entry.has_empty_value() && entry.trimmed_marked_value().starts_with(prefix))
 }
 
 /// Reports an idempotent producer whose brokers store records in a format without producer ids.

@@ -41,12 +41,12 @@ pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
     let declared = LazyCell::new(|| declared_providers(file.document));
     for entry in file.document.entries() {
         let Some(key) = file.keys[entry.index] else { continue };
-        if entry.known_value().is_none() || !is_placeholder_of(key, entry.value) {
+        if entry.known_value().is_none() || !is_placeholder_of(key, entry.marked_value()) {
             continue;
         }
 
-        let is_declared = || first_provider(entry.value).is_some_and(|name| declared.contains(name));
-        match well_known_provider(entry.value) {
+        let is_declared = || first_provider(entry.marked_value()).is_some_and(|name| declared.contains(name));
+        match well_known_provider(entry.marked_value()) {
             // The worker that runs a connector declares its providers.
             Some(_) if file.role == Role::Connector => continue,
             _ if is_declared() => {}
@@ -112,7 +112,7 @@ fn first_provider(value: &str) -> Option<&str> {
 
 fn declared_providers(document: &Document) -> HashSet<&str> {
     let declarations = document.entries().filter(|entry| entry.key.ends_with("config.providers"));
-    declarations.flat_map(|entry| entry.value.split(',')).map(str::trim).collect()
+    declarations.flat_map(|entry| entry.marked_value().split(',')).map(str::trim).collect()
 }
 
 /// Whether a client connects to Azure Event Hubs.

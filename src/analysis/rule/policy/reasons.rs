@@ -19,7 +19,7 @@ use crate::{
     base::spelling,
     base::stage::Stage,
     input::client::{BranchVariation, ExactlyOnceSink, Explicit, Inference, OtherReader},
-    input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
+    input::document::{ClientKind, Document, Entry, Host},
     input::{
         config_source::is_application_file,
         evidence::mentions,
@@ -116,7 +116,7 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
 /// Whether an application's own switch may be on. Its name may negate it, as that of `disable.idempotence` does.
 fn may_switch_on(switch: Entry<'_>) -> bool {
     let off = if switch.key.to_lowercase().contains("disable") { "true" } else { "false" };
-    !java_trim(switch.value).eq_ignore_ascii_case(off)
+    !java_trim(switch.marked_value()).eq_ignore_ascii_case(off)
 }
 
 /// Whether one of the main checks misses a key in a section that code must pass on key by key, as it does with
@@ -160,7 +160,7 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
             name if name.ends_with(key::ISOLATION_LEVEL.name()) => &["read_committed", "read_uncommitted"],
             _ => return false,
         };
-        let word = java_trim(entry.value).to_lowercase();
+        let word = java_trim(entry.marked_value()).to_lowercase();
         word.split(['_', '-']).all(|part| !part.is_empty() && part.chars().all(char::is_alphabetic))
             && accepted.iter().all(|choice| spelling::distance(choice, &word) > 1 + choice.len() / 8)
     };
@@ -176,7 +176,8 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
 /// Whether a finding is about a TLS name that one of the client's own `security.providers` may support.
 pub(super) fn own_provider_may_support_the_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let registers_provider = |entry: Entry<'_>| {
-        input.keys[entry.index] == Some(key::SECURITY_PROVIDERS) && !java_trim(entry.value).is_empty()
+        input.keys[entry.index] == Some(key::SECURITY_PROVIDERS)
+            && !java_trim(entry.marked_value()).is_empty()
     };
     finding.rule == rule_id::TLS_NAME_UNKNOWN && input.document.entries().any(registers_provider)
 }
@@ -188,9 +189,9 @@ pub(super) fn is_scheme_in_localhost_fallback(input: &RuleInput<'_>, finding: &F
         |address: &str| ["localhost:", "127.0.0.1:", "[::1]:"].iter().any(|host| address.starts_with(host));
     finding.rule == rule_id::ADDRESS_SCHEME_IGNORED
         && input.sets_key(key::SECURITY_PROTOCOL)
-        && entries(finding, input.document)
-            .next()
-            .is_some_and(|entry| is_fallback(entry) && entry.value.split("://").skip(1).all(is_local))
+        && entries(finding, input.document).next().is_some_and(|entry| {
+            is_fallback(entry) && entry.marked_value().split("://").skip(1).all(is_local)
+        })
 }
 
 pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Finding) -> bool {
@@ -198,7 +199,7 @@ pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Find
         .span
         .and_then(|span| input.document.entry_at(span.start).filter(|entry| entry.span() == span));
     entry.is_some_and(|entry| match input.completeness {
-        Completeness::Template => entry.trimmed().is_empty(),
+        Completeness::Template => entry.trimmed_marked_value().is_empty(),
         other => is_intentionally_blank(entry, other == Completeness::Complete),
     })
 }
@@ -322,8 +323,9 @@ pub(super) fn ignored_setting_is_redundant(input: &RuleInput<'_>, finding: &Find
         return finding.outcome == Outcome::Ignored && document.last("application.id").is_some();
     }
     let intended = intended_key(finding).and_then(|name| document.last(&name));
-    intended
-        .is_some_and(|other| other.index != entry.index && java_trim(other.value) == java_trim(entry.value))
+    intended.is_some_and(|other| {
+        other.index != entry.index && java_trim(other.marked_value()) == java_trim(entry.marked_value())
+    })
 }
 
 /// Whether the finding is about `schema.registry.url`, and none of the configured serializers uses Schema
@@ -335,7 +337,7 @@ pub(super) fn schema_registry_url_is_unused(input: &RuleInput<'_>, finding: &Fin
     };
     let is_plain = |entry: Entry<'_>| {
         let packages = ["org.apache.kafka.", "org.springframework.kafka.support.serializer.J"];
-        packages.iter().any(|package| java_trim(entry.value).starts_with(package))
+        packages.iter().any(|package| java_trim(entry.marked_value()).starts_with(package))
     };
     entries(finding, input.document).next().is_some_and(|entry| entry.key == "schema.registry.url")
         && classes().any(|entry| entry.key.contains("value"))
@@ -394,9 +396,9 @@ pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Fin
     finding.outcome == Outcome::RefusesToStart
         && Host::of(input.document) == Some(Host::Code)
         && entries(finding, input.document).next().is_some_and(|entry| {
-            let is_blank = |key| is_placeholder_of(key, entry.value);
-            !entry.value.contains("${")
-                && !entry.value.contains(UNKNOWN)
+            let is_blank = |key| is_placeholder_of(key, entry.marked_value());
+            !entry.marked_value().contains("${")
+                && entry.known_value().is_some()
                 && KeyId::named(entry.key).is_some_and(is_blank)
         })
 }
@@ -473,7 +475,7 @@ pub(super) fn logs_in_with_kerberos(input: &RuleInput<'_>, finding: &Finding) ->
         return false;
     }
     let written = |name: &'static str| input.document.entries().filter(move |entry| entry.key.contains(name));
-    written("sasl.mechanism").all(|entry| entry.trimmed() == "GSSAPI")
+    written("sasl.mechanism").all(|entry| entry.trimmed_marked_value() == "GSSAPI")
         && written("sasl.mechanism").chain(written("sasl.kerberos.")).next().is_some()
 }
 

@@ -60,7 +60,7 @@ pub(super) fn has_manual_ack_mode(document: &Document) -> bool {
 }
 
 pub(crate) fn is_manual_ack_mode(mode: Entry<'_>) -> bool {
-    MANUAL_ACK_MODES.contains(&&*relaxed_name(mode.trimmed()))
+    MANUAL_ACK_MODES.contains(&&*relaxed_name(mode.trimmed_marked_value()))
 }
 
 /// Whether a HOCON block is that of Alpakka or Pekko. Any other block is only inferred to be a client.

@@ -86,7 +86,9 @@ pub(super) fn gained_settings(files: &[ChangedFile]) -> HashMap<String, String> 
     let settings = |source: &Option<Source>| -> HashSet<_> {
         let file = source.clone().filter(|source| source.name().ends_with(".properties")).map(reader::parse);
         file.iter()
-            .flat_map(|file| file.entries().map(|entry| format!("{}={}", entry.key, entry.value.trim())))
+            .flat_map(|file| {
+                file.entries().map(|entry| format!("{}={}", entry.key, entry.marked_value().trim()))
+            })
             .collect()
     };
     let gained = files.iter().flat_map(|file| {

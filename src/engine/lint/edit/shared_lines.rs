@@ -86,7 +86,7 @@ impl<'a> Loaders<'a> {
         let own_file = self.report.file(file).source().name();
         let keeps_value = |(_, part, other): &Loader<'_>| match part.last_by_raw_key(line.key) {
             Some(entry) => {
-                entry.value == line.value
+                entry.marked_value() == line.marked_value()
                     || other.position_of(entry.source().name()) > other.position_of(own_file)
             }
             // Another prefix of the same files does not read the key.
@@ -115,7 +115,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
         for loader @ (file, part, _) in clients.filter(|(file, ..)| pass.requested.contains(file)) {
             let Some(setting) = part.last_by_raw_key(line.raw_key()) else { continue };
             // A secret cannot be required. This is a second safeguard, because a copied value is also printed.
-            let obstacle = if !is_public_setting(setting.key, setting.value) {
+            let obstacle = if !is_public_setting(setting.key, setting.marked_value()) {
                 "may be a secret"
             } else if !loaders.can_repeat(line, loader) {
                 "would be overridden, or change the value of another environment"
@@ -135,7 +135,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
     for (file, lines) in copies {
         let source = report.file(file).source();
         let append = |text: Source, line: &Entry<'_>| {
-            let Entry { key, value, .. } = *line;
+            let (key, value) = (line.key, line.known_value()?);
             let document = reader::read(text.clone());
             let change =
                 document.with_entry(document.entries().last(), NewEntry { key, value, because: "" })?;
@@ -149,7 +149,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
                 "{}: copied {}={} from {}, so that its comment covers no other client",
                 source.name(),
                 line.key,
-                line.value,
+                line.marked_value(),
                 line.source().name()
             ));
         }

@@ -111,5 +111,5 @@ fn has_address(file: &Document) -> bool {
     let is_address = |name: &str| {
         KeyId::named_in_any_family(name).any(|named| named.java_or_self() == key::BOOTSTRAP_SERVERS)
     };
-    file.entries().any(|entry| is_address(entry.key) && !entry.value.trim().is_empty())
+    file.entries().any(|entry| is_address(entry.key) && !entry.marked_value().trim().is_empty())
 }

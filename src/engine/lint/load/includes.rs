@@ -49,7 +49,11 @@ fn unread_include(part: &Document, file: &Document, files: &Files) -> Option<Cli
             let beside = normalize_path(including.with_file_name("").join(name));
             paths.iter().any(|path| *path == beside || (path.ends_with(name) && *path != including))
         };
-        entry.value.split(',').map(str::trim).any(|name| name.ends_with(".properties") && !is_declared(name))
+        entry
+            .marked_value()
+            .split(',')
+            .map(str::trim)
+            .any(|name| name.ends_with(".properties") && !is_declared(name))
     })?;
 
     let source = UnreadSource {
@@ -63,7 +67,7 @@ fn unread_include(part: &Document, file: &Document, files: &Files) -> Option<Cli
 fn included_keys(line: Entry<'_>, files: &Files) -> Option<Vec<String>> {
     let directory = files.path(line.source()).with_file_name("");
     let mut keys = Vec::new();
-    for name in line.value.split(',').map(str::trim) {
+    for name in line.marked_value().split(',').map(str::trim) {
         let included = files.document(&normalize_path(directory.join(name))).ok()?;
         if included.last("include").is_some() {
             return None;

@@ -67,7 +67,7 @@ fn exceeded_count_limit(document: &Document) -> Option<Limit> {
         }
     };
     let suppressions = memchr::memmem::find_iter(document.source().bytes(), b"ackward:").count();
-    let elements = count(|entry| memchr::memchr_iter(b',', entry.value.as_bytes()).count());
+    let elements = count(|entry| memchr::memchr_iter(b',', entry.marked_value().as_bytes()).count());
     [(SETTINGS, count(|_| 1) + suppressions), (LIST_ELEMENTS, elements)]
         .into_iter()
         .find_map(|(limit, count)| (count > limit.max).then_some(limit))

@@ -86,7 +86,7 @@ fn declarations(request: &FileRequest, report: &Report, public: &[(usize, &str)]
     let is_public = |lines: &RangeInclusive<usize>, name: &str, value: &str| {
         let mut entries = report.files.iter().flat_map(|file| file.document.entries());
         public.iter().any(|(line, public_value)| lines.contains(line) && *public_value == value)
-            && !entries.any(|entry| entry.value.contains(name) && is_secret_key(entry.key))
+            && !entries.any(|entry| entry.marked_value().contains(name) && is_secret_key(entry.key))
     };
 
     let lookup = &request.lookup;

@@ -105,6 +105,6 @@ fn has_broker_settings(document: &Document) -> bool {
         || document.parts().iter().any(|part| part.client_kind() == Some(ClientKind::Broker))
         || document.entries().any(|entry| {
             BrokerSetting::all().iter().any(|setting| setting.name == entry.key)
-                || (is_unclassified && has_setting_form(entry.key) && !entry.value.contains(' '))
+                || (is_unclassified && has_setting_form(entry.key) && !entry.marked_value().contains(' '))
         })
 }

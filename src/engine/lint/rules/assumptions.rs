@@ -95,13 +95,13 @@ impl<'a> Assumptions<'a> {
         let Inventory { files, cache, .. } = self.inventory;
         let file = &files[consumer.file];
         let path = cache.path(file.document.source());
-        let value = file.part(consumer).last(key).map(|entry| entry.value);
+        let value = file.part(consumer).last(key).map(|entry| entry.marked_value());
         files.iter().flat_map(LoadedFile::parts).any(|part| {
             part.client().is_some_and(|client| {
                 client.metadata.reader == Some(ClientKind::Consumer)
                     && client.deployed_module.as_ref().is_some_and(|module| path.starts_with(module))
                     && (client.may_override(key)
-                        || part.last(key).is_some_and(|entry| Some(entry.value) != value))
+                        || part.last(key).is_some_and(|entry| Some(entry.marked_value()) != value))
             })
         })
     }

@@ -374,7 +374,12 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
         let listed = &client.listed;
         let (_, document) = &client.config;
         let settings = document.entries().filter(|entry| may_affect_window(entry.key)).map(|entry| {
-            (entry.key.to_owned(), entry.value.to_owned(), entry.source().name().to_owned(), entry.line)
+            (
+                entry.key.to_owned(),
+                entry.marked_value().to_owned(),
+                entry.source().name().to_owned(),
+                entry.line,
+            )
         });
         let key = (
             (listed.id(), listed.location(), listed.title(), listed.unread.clone()),

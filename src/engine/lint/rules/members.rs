@@ -95,6 +95,6 @@ impl<'a> Member<'a> {
     pub(super) fn value(self, name: &str) -> Option<&'a str> {
         let client = self.file.client(self.id);
         let settings = client.classification.views.first()?.settings(client.document);
-        settings.filter(|(key, _)| *key == name).last().map(|(_, entry)| entry.value)
+        settings.filter(|(key, _)| *key == name).last().map(|(_, entry)| entry.marked_value())
     }
 }

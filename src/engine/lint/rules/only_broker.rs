@@ -91,5 +91,5 @@ fn nodes_in(file: &Document) -> Vec<&Document> {
 
 /// Whether a node is a controller and no broker. It then coordinates neither transactions nor groups.
 pub(super) fn is_only_controller(node: &Document) -> bool {
-    node.last("process.roles").is_some_and(|roles| java_trim(roles.value) == "controller")
+    node.last("process.roles").is_some_and(|roles| roles.known_value().map(java_trim) == Some("controller"))
 }

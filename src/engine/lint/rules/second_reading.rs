@@ -109,7 +109,7 @@ fn compare_with_bases(findings: &mut Vec<Finding>, bases: &Bases, mut together: 
         let lines = finding.keys.iter().filter_map(|key| bases.client().last(key));
         let (inherited, own): (Vec<_>, Vec<_>) = lines.partition(|entry| bases.is_inherited(*entry));
         // A value that is right by itself, such as `acks=all`, is the least likely cause.
-        let is_weak = |entry: &&Entry<'_>| Weakening::of(entry.key, entry.value.trim()).is_some();
+        let is_weak = |entry: &&Entry<'_>| Weakening::of(entry.key, entry.marked_value().trim()).is_some();
         let Some(cause) = own.iter().find(is_weak).or(own.first()) else { continue };
 
         let mut finding = infer_at(finding, cause.span(), Inference::UndeclaredBases);
@@ -161,9 +161,12 @@ fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Find
 
 /// Returns the default of a value that is one placeholder, if it takes a guarantee away.
 fn weak_default(entry: Entry<'_>) -> Option<String> {
-    let placeholder = entry.value.trim().strip_prefix("${")?.strip_suffix('}')?;
+    let placeholder = entry.marked_value().trim().strip_prefix("${")?.strip_suffix('}')?;
     let (_, default) = placeholder.split_once(':')?;
-    Weakening::of(split_own_name(entry.key).map_or(entry.key, |(_, key)| key.name()), entry.value.trim())?;
+    Weakening::of(
+        split_own_name(entry.key).map_or(entry.key, |(_, key)| key.name()),
+        entry.marked_value().trim(),
+    )?;
     Some(default.strip_prefix('-').unwrap_or(default).to_owned())
 }
 

@@ -282,7 +282,7 @@ fn advertised_addresses(broker: &Document) -> Vec<&str> {
     let listeners = broker
         .last("advertised.listeners")
         .or_else(|| if broker.is_part() { None } else { broker.last("listeners") });
-    let listeners = listeners.into_iter().flat_map(|entry| entry.value.split(','));
+    let listeners = listeners.into_iter().flat_map(|entry| entry.marked_value().split(','));
     let addresses = listeners.filter_map(|listener| Some(java_trim(listener).split_once("://")?.1));
     addresses.filter(|address| !address.starts_with(':') && !address.starts_with("0.0.0.0:")).collect()
 }

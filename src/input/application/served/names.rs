@@ -62,20 +62,22 @@ impl Names {
         for entry in file.document.entries() {
             let is = |prefix| entry.key.starts_with(prefix);
             if is("spring.application.name")
-                && entry.value == stem
+                && entry.known_value() == Some(stem)
                 && !stem.rsplit('-').next().is_some_and(is_usual_profile)
             {
                 self.applications.insert(stem.into());
             } else if is("spring.config.activate.on-profile") || is("spring.profiles") {
-                self.profiles.extend(split_list(entry.value));
+                self.profiles.extend(split_list(entry.marked_value()));
             } else if is("spring.config.import") {
-                let parts = entry.value.split([',', ';', ':', '[']).map(|part| Path::new(part.trim()));
+                let parts =
+                    entry.marked_value().split([',', ';', ':', '[']).map(|part| Path::new(part.trim()));
                 self.imported.extend(
                     parts.filter(|part| contents::has_served_name(part)).map(|part| file_stem(part).into()),
                 );
             }
 
-            let references = entry.value.split("${").skip(1).filter_map(|rest| rest.split([':', '}']).next());
+            let references =
+                entry.marked_value().split("${").skip(1).filter_map(|rest| rest.split([':', '}']).next());
             self.placeholders.extend(references.map(str::to_owned));
         }
     }

@@ -234,7 +234,7 @@ impl FrameworkUsage {
             Some(annotations::annotation_write(
                 at.source(),
                 &setting.key,
-                at.entry().value.into(),
+                at.entry().marked_value().into(),
                 at.value_span,
             ))
         });

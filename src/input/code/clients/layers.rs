@@ -128,7 +128,7 @@ impl LayerBuilder<'_> {
 
         let file = properties::read(definition.source.clone());
         let entry = file.last(key).filter(|entry| entry.value_span == definition.span)?;
-        Some(LayerSetting::from_entry(key, entry.value.into(), entry))
+        Some(LayerSetting::from_entry(key, entry.marked_value().into(), entry))
     }
 
     fn setting(&self, write: &Write) -> Option<LayerSetting> {

@@ -377,11 +377,11 @@ impl Machine<'_> {
         }
 
         let entry = document.last(key)?;
-        if entry.value.contains(['$', '@', '{']) {
+        if entry.marked_value().contains(['$', '@', '{']) {
             return Some(unknown.clone());
         }
 
-        let value = SymbolicValue::text(entry.value);
+        let value = SymbolicValue::text(entry.marked_value());
         if let Some(text) = value.known_text() {
             let at = Location { source: file.clone(), span: entry.value_span };
             self.heap.file_values.insert(key.into(), (text.clone(), at));

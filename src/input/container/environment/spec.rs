@@ -340,5 +340,5 @@ fn decode_property_value(value: &str) -> String {
         return value.to_owned();
     }
     let document = properties::read(Source::new("", format!("value={value}").into_bytes()));
-    document.entries().next().map_or(value, |entry| entry.value).to_owned()
+    document.entries().next().map_or(value, |entry| entry.marked_value()).to_owned()
 }

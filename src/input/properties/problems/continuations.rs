@@ -45,7 +45,7 @@ pub(super) fn check_missing_continuation(search: &mut SyntaxSearch<'_>, entry: E
 
     // Java reads a stray `host:9092` as a key, a colon and a value.
     let is_port = next.separator == Separator::Colon
-        && next.value.trim_end_matches([',', ' ']).bytes().all(|b| b.is_ascii_digit());
+        && next.marked_value().trim_end_matches([',', ' ']).bytes().all(|b| b.is_ascii_digit());
     let is_bare = next.separator == Separator::None;
     let continues = is_bare || is_port || indent(search, next) > indent(search, entry);
     if next_starts_with_comma || continues {
@@ -153,7 +153,7 @@ pub(super) fn check_broken_jaas(search: &mut SyntaxSearch<'_>, entry: Entry<'_>)
     if !is_jaas_key(entry.key) {
         return;
     }
-    let value = entry.value.trim_end();
+    let value = entry.marked_value().trim_end();
     let may_be_truncated = value.is_empty() || value.contains("LoginModule");
     if !may_be_truncated || value.trim_end_matches(['"', '\'']).ends_with(';') {
         return;
@@ -172,7 +172,7 @@ pub(super) fn check_broken_jaas(search: &mut SyntaxSearch<'_>, entry: Entry<'_>)
     while let Some(stray) = entry_on_next_line(search, end - 1).filter(|next| is_jaas_fragment(search, *next))
     {
         end += 1;
-        if stray.value.trim_end().ends_with(';') || stray.key.ends_with(';') {
+        if stray.marked_value().trim_end().ends_with(';') || stray.key.ends_with(';') {
             break;
         }
     }
@@ -218,7 +218,7 @@ fn is_module_or_flag(word: &str) -> bool {
 /// Whether an entry looks like the login module, a flag or an option of a JAAS value.
 fn is_jaas_fragment(search: &SyntaxSearch<'_>, entry: Entry<'_>) -> bool {
     let key = entry.key;
-    let value = entry.value.trim_end();
+    let value = entry.marked_value().trim_end();
     let has_option_form = entry.separator == Separator::Equals
         && (JAAS_OPTIONS.contains(&key) || value.starts_with('"') || value.ends_with(';'));
     !(search.is_key)(key) && !is_jaas_key(key) && (has_option_form || is_module_or_flag(key))

@@ -42,8 +42,8 @@ fn unquote_key_and_value(entry: Entry<'_>, key: Span) -> Vec<Change> {
     let source = entry.document().source();
     let mut changes = remove_quotes(source, key);
 
-    let value = values::trimmed_range(entry.value);
-    if values::is_quoted(&entry.value[value.clone()]) {
+    let value = values::trimmed_range(entry.marked_value());
+    if values::is_quoted(&entry.marked_value()[value.clone()]) {
         changes.extend(remove_quotes(source, entry.value_part(value)));
     }
     changes

@@ -10,7 +10,7 @@ use crate::{
 pub(super) fn check_byte_order_mark(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
     if entry.key_span.start == 0 && search.bytes(entry.key_span).starts_with(BYTE_ORDER_MARK) {
         let rest = entry.key.trim_start_matches('\u{feff}');
-        let blank = rest.is_empty() && entry.value.is_empty();
+        let blank = rest.is_empty() && entry.has_empty_value();
         let harmless = blank || rest.starts_with(['#', '!']);
         search.add(SyntaxKind::ByteOrderMark { harmless }, Span::new(0, BYTE_ORDER_MARK.len()));
     }
@@ -20,7 +20,7 @@ pub(super) fn check_byte_order_mark(search: &mut SyntaxSearch<'_>, entry: Entry<
 /// and `==`.
 pub(super) fn check_foreign_syntax(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
     let key = entry.key;
-    let value = entry.value;
+    let value = entry.marked_value();
     let bare = matches!(entry.separator, Separator::Blank | Separator::None);
 
     if super::values::is_quoted(key) && key.len() > 2 {

@@ -18,8 +18,8 @@ pub(super) fn trimmed_range(value: &str) -> Range<usize> {
 
 /// Reports a quoted value, unless the key is also quoted and so has already been reported.
 pub(super) fn check_quoted_value(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
-    let inside = trimmed_range(entry.value);
-    if is_quoted(&entry.value[inside.clone()]) && !is_quoted(entry.key) {
+    let inside = trimmed_range(entry.marked_value());
+    if is_quoted(&entry.marked_value()[inside.clone()]) && !is_quoted(entry.key) {
         let span = entry.value_part(inside);
         search.add(SyntaxKind::QuotedValue, span);
     }
@@ -41,7 +41,7 @@ pub(super) fn is_quoted(text: &str) -> bool {
 }
 
 pub(super) fn check_inline_comment(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
-    let value = entry.value;
+    let value = entry.marked_value();
     // Fast path: most values have no comment marker.
     if memchr::memchr2(b'#', b'/', value.as_bytes()).is_none() {
         return;
@@ -103,7 +103,7 @@ fn is_space_or_tab(c: char) -> bool {
 }
 
 pub(super) fn check_invisible_characters(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
-    for (text, is_key) in [(entry.key, true), (entry.value, false)] {
+    for (text, is_key) in [(entry.key, true), (entry.marked_value(), false)] {
         // A byte order mark at the start of the file is reported separately.
         let skip = if entry.key_span.start == 0 && is_key && text.starts_with('\u{feff}') {
             '\u{feff}'.len_utf8()

@@ -108,7 +108,7 @@ impl ConnectMember {
             anchor: part.entries().next()?.into(),
             cluster,
             release: part.release().and_then(|named| named.releases.newest()),
-            policies: POLICIES.map(|key| part.last(key).map(|entry| entry.value.trim().to_owned())),
+            policies: POLICIES.map(|key| part.last(key).map(|entry| entry.marked_value().trim().to_owned())),
             is_env_file: part.syntax() == Syntax::Environment,
         })
     }

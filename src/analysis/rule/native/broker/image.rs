@@ -16,7 +16,7 @@ pub(in crate::analysis::rule) fn check_obsolete_variables(cx: &mut FileContext<'
         return;
     };
 
-    for entry in OBSOLETE_KEYS.iter().filter_map(|key| file.get(key)).filter(|entry| !entry.value.is_empty())
+    for entry in OBSOLETE_KEYS.iter().filter_map(|key| file.get(key)).filter(|entry| !entry.has_empty_value())
     {
         cx.report_at(FileRule::VariableEndsImage, entry)
             .variant(Variant::Written)

@@ -40,7 +40,7 @@ impl Listener<'_> {
 }
 
 fn parse_listeners(entry: Entry<'_>) -> impl Iterator<Item = Listener<'_>> {
-    split_list(entry.value).filter_map(|text| {
+    split_list(entry.marked_value()).filter_map(|text| {
         let (name, address) = text.split_once("://")?;
         let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
         Some(Listener { name, host, port: port.parse().ok() })
@@ -100,7 +100,7 @@ pub(in crate::analysis::rule) fn check_listeners(cx: &mut FileContext<'_>) {
 /// of other listener problems.
 fn find_unmapped_listener<'a>(file: &RuleInput<'a>) -> Option<(Entry<'a>, Listener<'a>)> {
     let map = file.known_non_blank("listener.security.protocol.map")?;
-    let mapped = || map.value.split(',').filter_map(|pair| pair.split(':').next());
+    let mapped = || map.marked_value().split(',').filter_map(|pair| pair.split(':').next());
     [LISTENERS, ADVERTISED].into_iter().find_map(|key| {
         find_listener(file.known_non_blank(key), |candidate| !mapped().any(|name| candidate.is_named(name)))
     })
@@ -132,7 +132,7 @@ fn check_controller_listeners(
     let Some(names) = cx.file.known_non_blank("controller.listener.names") else { return };
     let Some(roles) = cx.file.known_non_blank("process.roles") else { return };
     let is_for_controllers =
-        |candidate: &Listener<'_>| names.value.split(',').any(|name| candidate.is_named(name));
+        |candidate: &Listener<'_>| names.marked_value().split(',').any(|name| candidate.is_named(name));
     let bound = find_listener(listeners, is_for_controllers);
     if !is_controller(roles) {
         report_listener(cx, COMPARES_ROLES, Variant::OfOtherNode, bound);
@@ -140,7 +140,7 @@ fn check_controller_listeners(
         cx.report_at(FileRule::ListenerRefused, names)
             .only_on(COMPARES_ROLES)
             .variant(Variant::ControllerUnheard)
-            .arg(Argument::Part, names.value);
+            .arg(Argument::Part, names.marked_value());
     }
 
     if let Some(for_controllers) = find_listener(advertised, is_for_controllers) {
@@ -166,7 +166,7 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) 
     if let (Some(named), Some(_)) = (named, protocol) {
         cx.report_at(FileRule::ListenerRefused, named)
             .variant(Variant::SaidTwice)
-            .arg(Argument::Part, named.value);
+            .arg(Argument::Part, named.marked_value());
         return;
     }
 
@@ -174,7 +174,7 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) 
         file.value_or("process.roles", "").is_some_and(|roles| roles.is_empty() || roles.contains("broker"));
     let is_complete =
         document.container().is_none_or(|container| container.is_whole) && !document.has_external_settings();
-    let name = named.or(protocol).map_or("PLAINTEXT", Entry::trimmed);
+    let name = named.or(protocol).map_or("PLAINTEXT", Entry::trimmed_marked_value);
     if is_broker
         && (named.is_some() || is_complete)
         && !parse_listeners(advertised).any(|candidate| candidate.is_named(name))

@@ -16,12 +16,13 @@ pub(in crate::analysis::rule) fn check_voters(cx: &mut FileContext<'_>) {
     let file = cx.file;
     let Some(roles) = file.known_non_blank("process.roles") else { return };
     if let (Some(voters), Some(node)) = (file.known_non_blank(VOTERS), file.known_non_blank("node.id")) {
-        let is_voter = split_list(voters.value).any(|voter| voter.split('@').next() == Some(node.trimmed()));
+        let is_voter = split_list(voters.marked_value())
+            .any(|voter| voter.split('@').next() == Some(node.trimmed_marked_value()));
         if is_controller(roles) != is_voter {
             cx.report_at(FileRule::QuorumRefused, node)
                 .related(&[voters])
                 .variant(if is_voter { Variant::Voter } else { Variant::NoVoter })
-                .arg(Argument::Part, node.trimmed());
+                .arg(Argument::Part, node.trimmed_marked_value());
         }
     }
     // An image that is configured only by environment variables has no other source for its controllers.
@@ -37,5 +38,5 @@ pub(in crate::analysis::rule) fn check_voters(cx: &mut FileContext<'_>) {
 
 /// Whether `process.roles` makes a node a controller.
 pub(super) fn is_controller(roles: Entry<'_>) -> bool {
-    split_list(roles.value).any(|role| role == "controller")
+    split_list(roles.marked_value()).any(|role| role == "controller")
 }

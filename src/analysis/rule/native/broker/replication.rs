@@ -102,7 +102,7 @@ fn is_created_by_command(file: &RuleInput<'_>, topic: &str, nodes: u64) -> bool 
             && option("--replication-factor")
                 .is_some_and(|text| text.parse().is_ok_and(|count: u64| count <= nodes))
             && option("--bootstrap-server")
-                .is_some_and(|address| listeners.value.contains(&format!("//{address}")))
+                .is_some_and(|address| listeners.marked_value().contains(&format!("//{address}")))
     })
 }
 
@@ -111,7 +111,7 @@ pub(in crate::analysis::rule) fn check_transaction_log(cx: &mut FileContext<'_>)
     let file = cx.file;
     let Some(entry) = file.get(LOG_REPLICAS) else { return };
     let Some(min_isr) = number_or_default(file, LOG_MIN_ISR, 2) else { return };
-    if entry.trimmed().parse().is_ok_and(|replicas: u64| replicas < min_isr) {
+    if entry.trimmed_marked_value().parse().is_ok_and(|replicas: u64| replicas < min_isr) {
         let affected = broker_releases(cx, |broker| broker < MIN_ISR_CAPPED_SINCE);
         cx.report_at(FileRule::TransactionLogNeverInSync, entry)
             .only_on(affected)
@@ -126,7 +126,7 @@ pub(in crate::analysis::rule) fn check_transaction_log(cx: &mut FileContext<'_>)
 /// Returns `None` if the value is unknown.
 fn number_or_default(file: &RuleInput<'_>, key: &str, default: u64) -> Option<u64> {
     if let Some(entry) = file.get(key) {
-        return entry.trimmed().parse().ok();
+        return entry.trimmed_marked_value().parse().ok();
     }
     let document = file.document;
     let is_complete =

@@ -63,7 +63,7 @@ pub(in crate::analysis::rule) fn check_override_support(cx: &mut FileContext<'_>
 /// Reports client settings that reach no client, because their prefix is missing or wrong.
 pub(in crate::analysis::rule) fn check_client_prefixes(cx: &mut FileContext<'_>) {
     let class = if let Some(written) = cx.file.get("connector.class") {
-        written.trimmed()
+        written.trimmed_marked_value()
     } else {
         let supplied = cx.file.document.framework_settings();
         supplied.iter().find(|setting| setting.key == "connector.class").map_or("", |setting| &setting.value)

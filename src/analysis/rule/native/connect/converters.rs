@@ -31,7 +31,8 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
         cx.report_at(FileRule::MisspeltKey, entry).arg(Argument::Meant, "value.converter.schemas.enable");
     }
 
-    let is_json = |class: Entry<'_>| class.trimmed() == "org.apache.kafka.connect.json.JsonConverter";
+    let is_json =
+        |class: Entry<'_>| class.trimmed_marked_value() == "org.apache.kafka.connect.json.JsonConverter";
     for converter in CONVERTERS.into_iter().filter(|key| file.get(key).is_some_and(is_json)) {
         for entry in converter_settings(file, converter) {
             let name = &entry.key[converter.len() + 1..];
@@ -73,7 +74,7 @@ pub(in crate::analysis::rule) fn check_registry_url(cx: &mut FileContext<'_>) {
     }
     for class in CONVERTERS.into_iter().filter_map(|key| file.get(key)) {
         let needed = format!("{}.schema.registry.url", class.key);
-        if NEED_REGISTRY.contains(&class.trimmed()) && !file.has(&needed) {
+        if NEED_REGISTRY.contains(&class.trimmed_marked_value()) && !file.has(&needed) {
             cx.report_at(FileRule::ConverterWithoutRegistry, class)
                 // A connector may bring its own converter instead of the worker's.
                 .grade_if(file.role == Role::ConnectWorker, Severity::Warning, Outcome::FailsLater)

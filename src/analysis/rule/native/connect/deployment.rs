@@ -19,7 +19,7 @@ const SOURCE_SUPPORT: &str = "exactly.once.source.support";
 /// Reports client overrides that the worker's `ConnectorClientConfigOverridePolicy` rejects. The policy
 /// defaults to None up to 2.8.2, and to All from 3.0.0.
 pub(in crate::analysis::rule) fn check_overrides_allowed(cx: &mut FileContext<'_>, worker: &RuleInput<'_>) {
-    let policy = worker.get(OVERRIDE_POLICY).map(Entry::trimmed);
+    let policy = worker.get(OVERRIDE_POLICY).map(Entry::trimmed_marked_value);
     let allowlist = worker.value_or(ALLOWLIST, "");
     let is_allowed = |key: &str| policy_allows(policy.unwrap_or("None"), allowlist, key);
     let rejected = cx.file.entries_where(|entry| {
@@ -80,10 +80,10 @@ pub(in crate::analysis::rule) fn check_sink_group(cx: &mut FileContext<'_>, work
     let file = cx.file;
     let Some(group) = worker.get("group.id").and_then(Entry::literal) else { return };
     let clashing = match file.get("consumer.override.group.id") {
-        Some(id) => Some(id).filter(|id| id.trimmed() == group),
-        None => {
-            file.known_entry("name").filter(|name| group.strip_prefix("connect-") == Some(name.trimmed()))
-        }
+        Some(id) => Some(id).filter(|id| id.trimmed_marked_value() == group),
+        None => file
+            .known_entry("name")
+            .filter(|name| group.strip_prefix("connect-") == Some(name.trimmed_marked_value())),
     };
 
     if let Some(entry) = clashing
@@ -103,6 +103,7 @@ pub(in crate::analysis::rule) fn check_created_topic_size(cx: &mut FileContext<'
         && worker.get("topic.creation.enable").is_none_or(|entry| entry.equals_ignore_case("true"))
         && !cx.file.has("producer.override.max.request.size")
     {
-        cx.report_at(FileRule::CreatedTopicsBelowRequestSize, limit).arg(Argument::Worker, request.trimmed());
+        cx.report_at(FileRule::CreatedTopicsBelowRequestSize, limit)
+            .arg(Argument::Worker, request.trimmed_marked_value());
     }
 }

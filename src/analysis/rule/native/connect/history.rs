@@ -15,8 +15,9 @@ use crate::{
 pub(in crate::analysis::rule) fn check_legacy_names(cx: &mut FileContext<'_>) {
     let file = cx.file;
     let [new, old] = HISTORY_PREFIXES;
-    let package =
-        file.get("connector.class").and_then(|class| class.trimmed().strip_prefix("io.debezium.connector."));
+    let package = file
+        .get("connector.class")
+        .and_then(|class| class.trimmed_marked_value().strip_prefix("io.debezium.connector."));
     let database = package.and_then(|package| package.split('.').next());
     let has_history = matches!(database, Some("db2" | "mariadb" | "mysql" | "oracle" | "sqlserver"));
     // A file with both names may be for both versions.
@@ -67,14 +68,16 @@ pub(in crate::analysis::rule) fn check_protocol_against_worker(
     let Some(protocol) = worker.get("security.protocol").filter(|entry| is_secure(*entry)) else { return };
     for history in HISTORY_PREFIXES {
         if let Some(brokers) = cx.file.get(&format!("{history}kafka.bootstrap.servers"))
-            && worker.get("bootstrap.servers").is_some_and(|entry| entry.value == brokers.value)
+            && worker
+                .get("bootstrap.servers")
+                .is_some_and(|entry| entry.marked_value() == brokers.marked_value())
             && let [None, None] = security_protocols(cx.file, history)
         {
             let missing = format!("{history}producer.security.protocol");
             cx.report_at(FileRule::HistoryNotSecured, brokers)
                 .keys([&missing, brokers.key])
                 .variant(Variant::OfWorker)
-                .arg(Argument::Worker, protocol.trimmed())
+                .arg(Argument::Worker, protocol.trimmed_marked_value())
                 .arg(Argument::Meant, missing);
         }
     }

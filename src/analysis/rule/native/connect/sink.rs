@@ -46,8 +46,8 @@ pub(in crate::analysis::rule) fn check_dead_letter_queue(cx: &mut FileContext<'_
     let file = cx.file;
     let Some(class) = non_blank_entry(file, "connector.class") else { return };
     let Some(queue) = non_blank_entry(file, "errors.deadletterqueue.topic.name") else { return };
-    let is_source =
-        is_connector_kind(class, "Source") || class.trimmed().starts_with("io.debezium.connector.");
+    let is_source = is_connector_kind(class, "Source")
+        || class.trimmed_marked_value().starts_with("io.debezium.connector.");
 
     if is_source && !is_connector_kind(class, "Sink") && non_blank_entry(file, "topics").is_none() {
         cx.report_at(FileRule::DeadLettersWithoutUse, queue).variant(Variant::Source);
@@ -59,11 +59,11 @@ pub(in crate::analysis::rule) fn check_dead_letter_queue(cx: &mut FileContext<'_
 }
 
 fn non_blank_entry<'a>(file: &RuleInput<'a>, key: &str) -> Option<Entry<'a>> {
-    file.get(key).filter(|entry| !entry.trimmed().is_empty())
+    file.get(key).filter(|entry| !entry.trimmed_marked_value().is_empty())
 }
 
 /// Whether a connector's class name ends with `kind` (`Sink` or `Source`), ignoring a `Connector` suffix.
 fn is_connector_kind(class: Entry<'_>, kind: &str) -> bool {
-    let name = class.trimmed();
+    let name = class.trimmed_marked_value();
     name.strip_suffix("Connector").unwrap_or(name).ends_with(kind)
 }

@@ -63,8 +63,9 @@ fn report_unsecured(cx: &mut FileContext<'_>, clients: &[&str]) {
         return;
     };
     // Connectors may bring their own credentials, and something else completes a file without brokers.
-    let may_be_completed = file.get(OVERRIDE_POLICY).is_some_and(|policy| policy.trimmed() != "None")
-        || !file.has(key::BOOTSTRAP_SERVERS.name());
+    let may_be_completed =
+        file.get(OVERRIDE_POLICY).is_some_and(|policy| policy.trimmed_marked_value() != "None")
+            || !file.has(key::BOOTSTRAP_SERVERS.name());
     if clients.is_empty() || may_be_completed {
         return;
     }

@@ -18,7 +18,7 @@ pub(in crate::analysis::rule) fn check_override_settings(cx: &mut FileContext<'_
     for entry in cx.file.entries_where(|entry| PrefixKind::Override.split(entry.key).is_some()) {
         let intended = entry.key.replacen("override.", "", 1);
         cx.report_at(FileRule::OverridePrefixInWorker, entry)
-            .corrects(Correction::sets(&intended, Some(entry.value)));
+            .corrects(Correction::sets(&intended, Some(entry.marked_value())));
     }
     let Some(entry) = cx.file.get(OVERRIDE_POLICY) else { return };
     // The worker looks up a plugin by this exact name.
@@ -26,7 +26,7 @@ pub(in crate::analysis::rule) fn check_override_settings(cx: &mut FileContext<'_
         .into_iter()
         .find(|name| entry.equals_ignore_case(name))
     {
-        Some(name) if name != entry.trimmed() => {
+        Some(name) if name != entry.trimmed_marked_value() => {
             (releases!("2.3.0"..), "None, Principal, All (case-sensitive) or a class name", name)
         }
         Some("Allowlist") => (releases!("2.3.0"..="4.1.2"), "None, Principal, All or a class name", ""),
@@ -64,7 +64,7 @@ pub(in crate::analysis::rule) fn check_required_keys(cx: &mut FileContext<'_>) {
         ["group.id", "config.storage.topic", "offset.storage.topic", "status.storage.topic"];
     let file = cx.file;
     let is_set = |key: &str| {
-        file.get(key).is_some_and(|entry| !entry.trimmed().is_empty())
+        file.get(key).is_some_and(|entry| !entry.trimmed_marked_value().is_empty())
             || file.document.framework_settings().iter().any(|supplied| supplied.key == key)
     };
     let Some(brokers) = file.get("bootstrap.servers").filter(|entry| is_set(entry.key)) else { return };

@@ -19,7 +19,7 @@ const DEFAULT_POLICY: &str = "org.apache.kafka.connect.mirror.DefaultReplication
 pub(in crate::analysis::rule) fn is_mirror(file: &RuleInput<'_>) -> bool {
     file.role == Role::MirrorMaker
         || match file.get("connector.class") {
-            Some(class) => class.trimmed().starts_with("org.apache.kafka.connect.mirror."),
+            Some(class) => class.trimmed_marked_value().starts_with("org.apache.kafka.connect.mirror."),
             None => Host::of(file.document) == Some(Host::Strimzi),
         }
 }
@@ -36,7 +36,7 @@ pub(in crate::analysis::rule) fn check_target_cluster(cx: &mut FileContext<'_>) 
 pub(in crate::analysis::rule) fn check_source_alias(cx: &mut FileContext<'_>) {
     const ALIAS: &str = "source.cluster.alias";
     if let Some(class) = cx.file.get("connector.class")
-        && class.trimmed().starts_with("org.apache.kafka.connect.mirror.Mirror")
+        && class.trimmed_marked_value().starts_with("org.apache.kafka.connect.mirror.Mirror")
         && !cx.file.has(ALIAS)
         && !cx.file.document.has_external_settings()
     {
@@ -85,7 +85,7 @@ pub(in crate::analysis::rule) fn check_excluded_topics(cx: &mut FileContext<'_>)
             && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.'))
     };
     for entry in cx.file.entries_where(|entry| sets(entry, "topics")) {
-        if let Some(name) = split_list(entry.value).find(is_excluded) {
+        if let Some(name) = split_list(entry.marked_value()).find(is_excluded) {
             cx.report_at(FileRule::MirroredTopicExcluded, entry).arg(Argument::Part, name);
         }
     }

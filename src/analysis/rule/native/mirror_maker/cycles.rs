@@ -80,9 +80,9 @@ impl<'a> IdentityFlow<'a> {
     fn of(file: &RuleInput<'a>, (source, target): (&'a str, &'a str)) -> Option<Self> {
         let get = |key: &str| file.get(&format!("{source}->{target}.{key}")).or_else(|| file.get(key));
         let policy = get("replication.policy.class")?;
-        let keeps_names = policy.trimmed().ends_with("IdentityReplicationPolicy");
+        let keeps_names = policy.trimmed_marked_value().ends_with("IdentityReplicationPolicy");
         let excludes = ["topics.exclude", "topics.blacklist"].iter().any(|key| get(key).is_some());
-        let topics = split_list(get("topics").map_or(ALL_TOPICS, |entry| entry.value)).collect();
+        let topics = split_list(get("topics").map_or(ALL_TOPICS, |entry| entry.marked_value())).collect();
         (keeps_names && !excludes).then_some(Self { source, target, topics, policy })
     }
 }

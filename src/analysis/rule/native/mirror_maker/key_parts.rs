@@ -10,7 +10,7 @@ use crate::{
 
 /// Returns the cluster aliases in the `clusters` setting, including any placeholders.
 pub(super) fn clusters<'a>(file: &RuleInput<'a>) -> Option<Vec<&'a str>> {
-    Some(split_list(file.get("clusters")?.value).filter(|alias| !alias.is_empty()).collect())
+    Some(split_list(file.get("clusters")?.marked_value()).filter(|alias| !alias.is_empty()).collect())
 }
 
 /// Returns the cluster aliases in the `clusters` setting, or `None` if any of them is unknown.

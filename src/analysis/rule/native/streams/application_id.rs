@@ -16,8 +16,8 @@ pub(in crate::analysis::rule) fn check_id_characters(cx: &mut FileContext<'_>) {
     let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
     for entry in cx.file.document.entries().filter(|entry| entry.key == "application.id") {
         let is_template =
-            entry.known_value().is_none() || entry.value.contains(['{', '<', '%', '$', '#', '(']);
-        if !is_template && !entry.trimmed().bytes().all(is_legal) {
+            entry.known_value().is_none() || entry.marked_value().contains(['{', '<', '%', '$', '#', '(']);
+        if !is_template && !entry.trimmed_marked_value().bytes().all(is_legal) {
             cx.report_at(FileRule::ApplicationIdNoTopicName, entry)
                 .corrects(Correction::sets(entry.key, None));
         }

@@ -79,7 +79,7 @@ fn effect_of(entry: Entry<'_>, version: Version) -> Effect {
         return Effect::FailsIfUsed;
     }
     // A name without its package, such as `StringSerde`, is no class either.
-    let class = entry.trimmed();
+    let class = entry.trimmed_marked_value();
     if !class.starts_with("org.apache.kafka.")
         || missing_class_exception(Framework::Streams, class, version).is_some()
     {
@@ -95,7 +95,7 @@ fn effect_of(entry: Entry<'_>, version: Version) -> Effect {
 
 /// If Streams cannot use an entry's class, returns the suggested class and the affected releases.
 fn diagnose_unusable_class(entry: Entry<'_>, releases: VersionSet) -> Option<(String, VersionSet)> {
-    let value = entry.trimmed();
+    let value = entry.trimmed_marked_value();
     let releases = releases.intersection(Framework::Streams.releases_of(entry.key));
     if releases.is_empty() {
         None

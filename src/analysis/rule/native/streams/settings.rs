@@ -124,7 +124,7 @@ fn find_conflict<'a>(
     match refusal.key_name()? {
         key @ "rack.aware.assignment.tags" => {
             let entry = file.known_entry(key)?;
-            let tags = split_list(entry.value).filter(|tag| !tag.is_empty());
+            let tags = split_list(entry.marked_value()).filter(|tag| !tag.is_empty());
             let missing = tags.map(|tag| format!("client.tag.{tag}")).find(|key| !file.has(key))?;
             Some((entry, Variant::Tags, Argument::Meant, missing))
         }
@@ -145,8 +145,9 @@ fn find_conflict<'a>(
         key @ "topic.segment.bytes" => {
             let entry = file.get(key)?;
             let batch = first(&["producer.batch.size", "batch.size"])?;
-            let is_below = entry.value.parse::<i32>().ok()? < batch.value.parse::<i32>().ok()?;
-            is_below.then(|| (entry, Variant::Batch, Argument::Limit, batch.value.to_owned()))
+            let is_below =
+                entry.known_value()?.parse::<i32>().ok()? < batch.known_value()?.parse::<i32>().ok()?;
+            is_below.then(|| (entry, Variant::Batch, Argument::Limit, batch.marked_value().to_owned()))
         }
         _ => None,
     }

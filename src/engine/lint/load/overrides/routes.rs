@@ -95,7 +95,8 @@ fn names_in_code(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> 
         {
             // Code may read the property through another one.
             let keys = file.document.entries().filter(|entry| {
-                entry.key == property.key || placeholder::names(entry.value).any(|name| name == property.key)
+                entry.key == property.key
+                    || placeholder::names(entry.marked_value()).any(|name| name == property.key)
             });
             names.extend(keys.map(|entry| (entry.key.to_owned(), Route::Defined)));
         }

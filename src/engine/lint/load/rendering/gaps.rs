@@ -147,7 +147,8 @@ fn may_run_elsewhere(connector: &RenderedFile, linked: &RenderedFile, other: &Re
 
 /// Returns the settings of a worker that affect the clients of its connectors.
 fn inherited_settings(worker: &LoadedFile) -> BTreeSet<(&str, &str)> {
-    let entries = worker.parts().iter().flat_map(Document::entries).map(|entry| (entry.key, entry.value));
+    let entries =
+        worker.parts().iter().flat_map(Document::entries).map(|entry| (entry.key, entry.marked_value()));
     let policies = ["connector.client.config.override.policy", "exactly.once.source.support"];
     entries.filter(|(key, _)| client_key(key).is_some() || policies.contains(key)).collect()
 }

@@ -62,7 +62,7 @@ impl<'a> RenderedSetting<'a> {
     }
 
     fn is_public(&self) -> bool {
-        let Entry { key, value, .. } = self.entry;
+        let (key, value) = (self.entry.key, self.entry.marked_value());
         is_public_setting(key, value) && redacted(key, value) == value
     }
 
@@ -83,7 +83,7 @@ impl<'a> RenderedSetting<'a> {
     }
 
     fn quote(&self) -> String {
-        let value = if self.is_public() { self.entry.value } else { HIDDEN };
+        let value = if self.is_public() { self.entry.marked_value() } else { HIDDEN };
         let value = if value.chars().count() > MAX_QUOTED_LENGTH { "…" } else { value };
         escaped(&format!("{}={value}", self.entry.raw_key())).into()
     }

@@ -104,7 +104,8 @@ impl AddedFile {
                 // The application's own files override the same property in this file.
                 (Some((_, at)), Some(rival)) if at.raw_key == rival.raw_key => {}
                 (Some((setting, at)), None)
-                    if matches!(setting.value, LayerValue::Known(_)) && !at.entry().value.contains("${") =>
+                    if matches!(setting.value, LayerValue::Known(_))
+                        && !at.entry().marked_value().contains("${") =>
                 {
                     added.push(setting.clone());
                 }

@@ -489,7 +489,7 @@ impl<'a> Accounting<'a> {
 
         let start = format!("${{{}", property.key);
         document.entries().any(|entry| {
-            entry.value.split_once(&start).is_some_and(|(_, rest)| rest.starts_with(['}', ':']))
+            entry.marked_value().split_once(&start).is_some_and(|(_, rest)| rest.starts_with(['}', ':']))
                 && self.listed.uses(source, entry.span()) == Some(true)
         })
     }
