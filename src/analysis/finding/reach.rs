@@ -79,8 +79,8 @@ impl AffectedClients {
                 .extend(document.profile(None).iter().flat_map(|list| list.split(',')).map(Into::into));
 
             let Some(client) = document.client() else { continue };
-            reach.profiles.extend(client.profiles.active.iter().cloned());
-            reach.except_profiles.extend(client.profiles.known.iter().cloned());
+            reach.profiles.extend(client.application.profiles.active.iter().cloned());
+            reach.except_profiles.extend(client.application.profiles.known.iter().cloned());
             if let Some(declared) = &client.declared {
                 let name = declared.full_name();
                 reach.declared.extend(declared.instances());

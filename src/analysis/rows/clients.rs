@@ -134,20 +134,22 @@ impl ListedClient {
     }
 
     pub(super) fn new(document: &Document, span: Option<Span>, evidence: EvidenceLevel) -> Self {
-        let profiles = document.client().map(|client| client.profiles.active.clone());
+        let profiles = document.client().map(|client| client.application.profiles.active.clone());
         Self {
             identity: Arc::clone(document.identity()),
             keys: Vec::new(),
             inner: None,
             environments: document.identity().environments.clone(),
-            is_deployment: document.client().is_some_and(|client| client.deployed_module.is_some()),
+            is_deployment: document.client().is_some_and(|client| client.deployment.module.is_some()),
             path: document.source().name().into(),
             former_path: None,
             is_redundant: false,
             replacement: None,
-            is_default_launch: document.client().is_some_and(|client| client.profiles.is_default_launch),
+            is_default_launch: document
+                .client()
+                .is_some_and(|client| client.application.profiles.is_default_launch),
             part: 0,
-            application: document.client().and_then(|client| client.application.clone()),
+            application: document.client().and_then(|client| client.application.id.clone()),
             release_reason: Arc::default(),
             is_release_assumed: false,
             is_release_in_doubt: false,
@@ -155,13 +157,13 @@ impl ListedClient {
             span,
             line: span.map(|span| document.source().line_at(span.start)),
             name: document.client().and_then(|client| client.name.clone()),
-            call: document.client().and_then(|client| client.call.clone()),
+            call: document.client().and_then(|client| client.code.call.clone()),
             profile: document.profile(None).unwrap_or_default().into(),
             profiles: profiles.unwrap_or_default(),
-            listeners: document.client().map(|client| client.listeners.clone()).unwrap_or_default(),
+            listeners: document.client().map(|client| client.code.listeners.clone()).unwrap_or_default(),
             settings_hash: None,
             distinctive_settings: Vec::new(),
-            workload: document.client().and_then(|client| client.environment.clone()),
+            workload: document.client().and_then(|client| client.deployment.workload.clone()),
             role: None,
             unread_role: None,
             is_outside_source: false,

@@ -155,7 +155,7 @@ fn weak_lines(client: &ResolvedClient<'_>) -> Vec<WeakLine> {
 /// Returns [`DecidingLines::remedies`].
 fn remedies_without_code(client: &ResolvedClient<'_>) -> Vec<(&'static str, String)> {
     let document = client.document;
-    let is_built_in_code = document.client().is_some_and(|layered| layered.call.is_some());
+    let is_built_in_code = document.client().is_some_and(|layered| layered.code.call.is_some());
     if client.inner.is_some() || is_built_in_code {
         return Vec::new();
     }

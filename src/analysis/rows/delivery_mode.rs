@@ -45,10 +45,10 @@ impl DeliveryMode {
     }
 
     fn of_sink(client: &LayeredClient) -> Self {
-        if let Some(sink) = &client.sink {
+        if let Some(sink) = &client.commits.sink {
             return Self::ExactlyOnce(sink.guarantee.clone());
         }
-        if let Some(line) = &client.weaker_delivery {
+        if let Some(line) = &client.commits.weaker_delivery {
             return Self::Weaker(line.clone());
         }
         if client.gaps.is_empty() { Self::Unset } else { Self::Unknown }

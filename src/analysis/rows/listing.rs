@@ -167,7 +167,7 @@ impl<'a> ResolvablePart<'a> {
     /// Calls `visit` for each client that the service creates, on each release, the newest release first.
     pub(super) fn for_each_client(&self, mut visit: impl FnMut(&ClientConfig<'a>, &ResolvedClient<'_>)) {
         let is_hypothetical =
-            |client: &LayeredClient| client.call.as_ref().is_some_and(|call| call.is_hypothetical);
+            |client: &LayeredClient| client.code.call.as_ref().is_some_and(|call| call.is_hypothetical);
         if self.input.document.client().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
             return;
         }

@@ -152,7 +152,7 @@ fn find_remedy(
 /// to the consumer's own properties.
 fn replace_spring_default(file: FileId, client: &ResolvedClient<'_>) -> Option<Edit> {
     let document = client.document;
-    let is_in_container = document.client()?.environment.is_some();
+    let is_in_container = document.client()?.deployment.workload.is_some();
     if Host::of(document) != Some(Host::Spring) || is_in_container {
         return None;
     }

@@ -94,8 +94,9 @@ pub(crate) fn deduplicate(findings: Vec<Finding>, document: &Document) -> Vec<Fi
 
 /// Adds the client's profile to the message.
 pub(crate) fn add_profile(finding: &mut Finding, client: &Document) {
-    let running =
-        |label| client.client().map_or(Some(label), |layered| layered.profiles.running_example(label));
+    let running = |label| {
+        client.client().map_or(Some(label), |layered| layered.application.profiles.running_example(label))
+    };
     if let Some(profile) = client.profile(None).and_then(running) {
         finding.message.qualify(Qualifier::Profile(profile.into()));
     }
@@ -166,7 +167,7 @@ fn group_by_application<'a>(
 ) -> impl Iterator<Item = Vec<CheckTarget<'a>>> {
     let members = target.parts().filter_map(|part| {
         let document = part.file.document;
-        let name = document.client().and_then(|client| client.application.as_deref());
+        let name = document.client().and_then(|client| client.application.id.as_deref());
         let is_member =
             name.is_some() || document.client_kind().is_some_and(ClientKind::is_application_client);
         let key = (document.profile(None), name, document.application());

@@ -42,7 +42,7 @@ impl Peers {
     pub(super) fn for_file(&self, file: &Document) -> Vec<ClientConfig<'_>> {
         let file_clients = file.parts().iter().filter_map(Document::client);
         let applications: HashSet<&String> =
-            file_clients.filter_map(|client| client.application.as_ref()).collect();
+            file_clients.filter_map(|client| client.application.id.as_ref()).collect();
         let profiles: HashSet<Option<&str>> = file.parts().iter().map(|part| part.profile(None)).collect();
         let name = file.source().name();
 
@@ -53,7 +53,8 @@ impl Peers {
                 return false;
             }
 
-            let is_same_application = client.application.as_ref().is_some_and(|id| applications.contains(id));
+            let is_same_application =
+                client.application.id.as_ref().is_some_and(|id| applications.contains(id));
             let reads_file = || client.sources().any(|source| source.name() == name);
             (is_same_application && client.site.is_none()) || reads_file()
         };

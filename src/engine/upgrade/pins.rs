@@ -243,7 +243,7 @@ fn find_conflict(
     let lacks_only_files = |other: &Document| {
         other
             .client()
-            .is_some_and(|client| client.lacks_application_files && client.open_reasons().count() == 1)
+            .is_some_and(|client| client.application.lacks_own_files && client.open_reasons().count() == 1)
     };
 
     let (other, _) = others.iter().find(|(other, effective)| {

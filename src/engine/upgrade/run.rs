@@ -464,15 +464,18 @@ impl LoadedUpgrade {
 
 /// Drops the pins that a profile-specific client inherits from its base configuration.
 fn drop_inherited_pins(clients: &mut [ClientUpgrade<'_>]) {
-    let application = |client: &ClientUpgrade<'_>| client.given.document.client()?.application.clone();
+    let application = |client: &ClientUpgrade<'_>| client.given.document.client()?.application.id.clone();
     let (bases, variants): (Vec<usize>, Vec<usize>) = (0..clients.len())
         .filter(|index| application(&clients[*index]).is_some())
         .partition(|index| clients[*index].given.document.profile(None).is_none());
 
     let key = |index: &usize| {
         let client = &clients[*index].given;
-        let service =
-            client.document.client().and_then(|layered| layered.application.as_deref()).unwrap_or_default();
+        let service = client
+            .document
+            .client()
+            .and_then(|layered| layered.application.id.as_deref())
+            .unwrap_or_default();
         PairingKey { service, ..PairingKey::from(client) }
     };
     let keys = [&bases, &variants].map(|side| side.iter().map(key).collect::<Vec<_>>());

@@ -98,7 +98,8 @@ impl Participant {
     /// Whether code is seen to send the offsets of `consumer` in this producer's transactions.
     pub(super) fn commits_offsets_of(&self, consumer: &Self) -> bool {
         let [producer_links, consumer_links] = [self, consumer].map(|participant| {
-            let links = participant.document.client().into_iter().flat_map(|client| &client.offset_links);
+            let links =
+                participant.document.client().into_iter().flat_map(|client| &client.commits.offset_links);
             links.filter(|link| link.is_certain)
         });
         producer_links.into_iter().any(|link| consumer_links.clone().any(|other| other.route == link.route))

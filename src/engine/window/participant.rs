@@ -75,7 +75,7 @@ impl Participant {
             role: self.role,
             file: document.source().name().to_owned(),
             label: document.label(),
-            variable: document.client().and_then(|client| client.variable.clone()),
+            variable: document.client().and_then(|client| client.code.variable.clone()),
             connector: document.last("name").map(|name| name.marked_value().to_owned()),
         }
     }
@@ -93,7 +93,7 @@ impl Participant {
             role => role.name(),
         };
         let label = match self.document.client() {
-            Some(client) if client.call.is_some() => client.variable.clone(),
+            Some(client) if client.code.call.is_some() => client.code.variable.clone(),
             _ => self.document.label(),
         };
 

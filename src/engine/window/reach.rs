@@ -116,7 +116,7 @@ impl<'a> Reloader<'a> {
         end: usize,
     ) -> Option<&'static str> {
         let layers = client.document.client()?;
-        if layers.shared_files.iter().any(|file| file.name() == changed.name()) {
+        if layers.application.shared_files.iter().any(|file| file.name() == changed.name()) {
             return Some("the other services of the config server");
         }
 
@@ -126,7 +126,7 @@ impl<'a> Reloader<'a> {
             return Some("the other environments; give this one a file of its own");
         }
         let is_in_profile = !profiles_at(changed, end).is_empty()
-            || layers.profiles.served_files.iter().any(|(name, _)| name == changed.name());
+            || layers.application.profiles.served_files.iter().any(|(name, _)| name == changed.name());
         (client.document.profile(None).is_some() && !is_in_profile).then_some("the other profiles")
     }
 }

@@ -154,7 +154,10 @@ fn is_configured_for_transactions(listed: &ListedClient, participants: &[Partici
 
     // The job may choose its delivery guarantee at run time.
     let is_open_flink_job = primary.is_flink()
-        && primary.document.client().is_some_and(|client| client.sink.is_none() && !client.gaps.is_empty());
+        && primary
+            .document
+            .client()
+            .is_some_and(|client| client.commits.sink.is_none() && !client.gaps.is_empty());
     if is_open_flink_job {
         return None;
     }

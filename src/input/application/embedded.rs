@@ -12,12 +12,14 @@ use super::{
     module::Application,
     mounted::mounted_clients,
 };
-use crate::base::{sort::group_by_key, source::Span};
-use crate::input::{
-    client::{ClientLayer, LayerSetting, LayeredClient, PrefixedInsertion, attach},
-    config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
-    container::Deployment,
-    document::{ClientKind, Document, Gap},
+use crate::{
+    base::{sort::group_by_key, source::Span},
+    input::{
+        client::{ApplicationFacts, ClientLayer, LayerSetting, LayeredClient, PrefixedInsertion, attach},
+        config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
+        container::Deployment,
+        document::{ClientKind, Document, Gap},
+    },
 };
 
 /// Expands each application in a deployment into its Kafka clients, and returns the deployment's document
@@ -66,7 +68,7 @@ pub(crate) fn bind_applications(
         if let Some(&(MountUsage::Module { is_overridden }, ref modules)) = usages.into_iter().flatten().max()
         {
             for client in &mut created {
-                client.overlaid_modules.clone_from(modules);
+                client.deployment.overlaid_modules.clone_from(modules);
                 client.assumes_no_other_settings |= !client.is_open();
                 let position = if is_overridden { client.layers.len() } else { 0 };
                 client.layers.insert(
@@ -137,7 +139,9 @@ fn mount_usages(
 /// Returns a copy of a container, marked as a separate application. `index` is its position among the clients
 /// of its file.
 pub(crate) fn as_application(container: &LayeredClient, index: usize) -> LayeredClient {
-    LayeredClient { application: Some(format!("{}#{index}", container.file.name())), ..container.clone() }
+    let mut client = container.clone();
+    client.application.id = Some(format!("{}#{index}", container.file.name()));
+    client
 }
 
 fn key_offsets(client: &LayeredClient) -> impl Iterator<Item = usize> {
@@ -214,7 +218,10 @@ fn group_into_applications(files: LoadedFiles) -> Vec<(Arc<LoadedFiles>, Resourc
 /// Builds a container whose environment variables are the entries of `part`.
 fn container_from_entries(part: &Document) -> LayeredClient {
     LayeredClient {
-        application: Some(format!("{}#{}", part.source().name(), part.application())),
+        application: ApplicationFacts {
+            id: Some(format!("{}#{}", part.source().name(), part.application())),
+            ..ApplicationFacts::default()
+        },
         metadata: part.metadata().cloned().unwrap_or_default(),
         insertion: Some(Arc::new(PrefixedInsertion { document: part.shared_copy(), prefix: String::new() })),
         ..LayeredClient::new(part.source(), vec![ClientLayer::of(part)])

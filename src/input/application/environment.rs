@@ -12,18 +12,17 @@ use super::{
     module::{Application, Scenario},
     variables::{launch, profile_variable},
 };
-use crate::input::{
-    assembly::{DeclaredService, Files},
-    client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient, UnreadSource},
-    config_source::{
-        ConfigFile, LaunchContext, are_outside_locations, is_yaml, known_text, split_list, variable_name,
-    },
-    container::{ModuleLink, SETTING_ARGUMENTS, is_address_name, is_setting_name},
-};
 use crate::{
-    base::source::Source,
-    base::stage::Stage,
-    input::layout::{MAIN_RESOURCES, MAIN_SOURCES},
+    base::{source::Source, stage::Stage},
+    input::{
+        assembly::{DeclaredService, Files},
+        client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient, UnreadSource},
+        config_source::{
+            ConfigFile, LaunchContext, are_outside_locations, is_yaml, known_text, split_list, variable_name,
+        },
+        container::{ModuleLink, SETTING_ARGUMENTS, is_address_name, is_setting_name},
+        layout::{MAIN_RESOURCES, MAIN_SOURCES},
+    },
 };
 
 /// The prefixes of the variables that load other configuration files.
@@ -42,7 +41,7 @@ pub(crate) struct ModuleEnvironment {
 impl ModuleEnvironment {
     pub(crate) fn new(mut container: LayeredClient, link: &ModuleLink, module: &Path, files: &Files) -> Self {
         let resources = module.join(MAIN_RESOURCES);
-        container.deployed_module = Some(module.into());
+        container.deployment.module = Some(module.into());
 
         if !link.is_certain {
             for variable in container.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
@@ -56,8 +55,8 @@ impl ModuleEnvironment {
         let kustomization = files.path(&container.file).with_file_name("kustomization.yaml");
         let may_be_rescaled =
             || files.scan(&kustomization).is_ok_and(|source| source.contains_any(&["replicas"]));
-        if container.replicas.is_some() && (!link.is_certain || may_be_rescaled()) {
-            container.replicas = None;
+        if container.deployment.replicas.is_some() && (!link.is_certain || may_be_rescaled()) {
+            container.deployment.replicas = None;
         }
 
         // A declared variable only applies if the container lacks it, or if the container is known to run the module
@@ -124,9 +123,9 @@ impl ModuleEnvironment {
     /// Marks one of the module's clients as running in this environment.
     pub(crate) fn adopt(&self, client: &mut LayeredClient) {
         client.name = self.container.nested_name(client.name.take());
-        client.environment.clone_from(&self.container.environment);
-        client.container = self.container.container_id();
-        client.deployed_module.clone_from(&self.container.deployed_module);
+        client.deployment.workload.clone_from(&self.container.deployment.workload);
+        client.deployment.container = self.container.container_id();
+        client.deployment.module.clone_from(&self.container.deployment.module);
         client.depends_on.extend(self.container.depends_on.iter().chain([&self.container.file]).cloned());
         // A line that takes its value from another file may be right in other environments.
         for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
@@ -278,7 +277,7 @@ fn in_container(
     let first = base.own_files(files).next().map(|source| files.path(source));
     template.metadata.release = files.project().release(first.as_ref().unwrap_or(&layout.resources));
     Application {
-        id: container.application.clone().unwrap_or_default(),
+        id: container.application.id.clone().unwrap_or_default(),
         scenarios: scenarios.collect(),
         layout: layout.clone(),
         framework: *framework,

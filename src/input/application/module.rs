@@ -252,7 +252,8 @@ impl Application {
             clients.extend(self.clients_for_broken_files(&clients));
         }
 
-        let is_deployed = |client: &&LayeredClient| client.profiles.active.iter().any(|name| name != "test");
+        let is_deployed =
+            |client: &&LayeredClient| client.application.profiles.active.iter().any(|name| name != "test");
         let deployed: HashSet<_> =
             clients.iter().filter(is_deployed).map(|client| client.name.clone()).collect();
         for client in &mut clients {
@@ -260,7 +261,7 @@ impl Application {
             let is_independent =
                 client.is_unused && client.settings().any(|setting| setting.key == "transactional.id");
             client.is_test |= self.is_only_under_test_profile(client, &deployed);
-            client.application = (!is_independent && client.inference.is_none()).then(|| self.id.clone());
+            client.application.id = (!is_independent && client.inference.is_none()).then(|| self.id.clone());
         }
         clients
     }
@@ -271,8 +272,8 @@ impl Application {
         self.framework.host() == Host::Quarkus
             && self.container.is_none()
             && self.scenarios.first().is_some_and(|first| first.environment.profiles != ["test"])
-            && client.channel.is_some()
-            && client.profiles.active == ["test"]
+            && client.application.channel.is_some()
+            && client.application.profiles.active == ["test"]
             && !deployed.contains(&client.name)
     }
 

@@ -96,7 +96,7 @@ pub(super) fn mounted_clients(
     });
 
     let application = Application {
-        id: container.application.clone().unwrap_or_default(),
+        id: container.application.id.clone().unwrap_or_default(),
         scenarios: scenarios.collect(),
         container: Some(LayeredClient {
             name: None,
@@ -115,7 +115,7 @@ pub(super) fn mounted_clients(
     ModuleEnvironment { container, application: None, declared: None }.finish_framework_clients(&mut clients);
     for client in &mut clients {
         // The container runs no module of the project.
-        client.container = None;
+        client.deployment.container = None;
     }
     Some(clients).filter(|clients| !clients.is_empty())
 }

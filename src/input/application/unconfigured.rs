@@ -72,7 +72,7 @@ pub(crate) fn unconfigured_clients(
             service.mark_settings(client);
         }
         client.insertion = None;
-        client.application = application.as_ref().map(|application| application.id.clone());
+        client.application.id = application.as_ref().map(|application| application.id.clone());
     }
     clients
 }

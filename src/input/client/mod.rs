@@ -10,6 +10,7 @@ mod caveat;
 mod correction;
 mod declared;
 mod evidence;
+mod facts;
 mod file_span;
 mod flatten;
 mod framework_commits;
@@ -30,6 +31,9 @@ mod stack;
 mod unread_source;
 mod workload;
 
+pub(crate) use self::facts::{ApplicationFacts, DeploymentFacts};
+#[cfg(feature = "tree-sitter")]
+pub(crate) use self::facts::{CodeFacts, CommitFacts};
 pub(crate) use call::ConstructionCall;
 pub(crate) use caveat::{Caveat, CaveatEffect};
 pub(crate) use correction::{Correction, Effect, MANUAL_ACK_MODES, Receiver};

@@ -1,27 +1,19 @@
 //! A client as a stack of layers, with the metadata that its reader collected.
 
-use std::{path::PathBuf, sync::Arc};
+use std::sync::Arc;
 
 use super::{
-    call::ConstructionCall,
     caveat::Caveat,
     declared::DeclaredClient,
     evidence::Inference,
-    file_span::FileSpan,
-    framework_commits::FrameworkCommits,
+    facts::{ApplicationFacts, CodeFacts, CommitFacts, DeploymentFacts},
     insertion::{Insertion, PrefixedInsertion},
-    late_commit::LateCommit,
     layer::ClientLayer,
     library::{ClientLibrary, ReleaseSource},
     line_override::Override,
-    listeners::Listener,
-    offset_link::OffsetLink,
     problem::Problem,
-    profiles::Profiles,
     setting::LayerSetting,
-    sink::ExactlyOnceSink,
     unread_source::UnreadSource,
-    workload::Workload,
 };
 use crate::{
     base::source::{Source, Span},
@@ -49,66 +41,21 @@ pub(crate) struct LayeredClient {
     pub(crate) library: ClientLibrary,
     /// How `metadata.release` was chosen, unless the library is the Java client.
     pub(crate) release_source: ReleaseSource,
-    /// The kafka-clients release that the client's class depends on. It applies if no other is known.
-    pub(crate) implied_release: Option<Version>,
     /// The name that distinguishes the client from others in its profile, such as `channel orders` or
     /// `service connect`.
     pub(crate) name: Option<String>,
-    /// The variable or field that code assigns the client to. Nested assignments are joined by dots.
-    pub(crate) variable: Option<String>,
-    pub(crate) call: Option<ConstructionCall>,
-    /// The name of the SmallRye channel that the client serves.
-    pub(crate) channel: Option<String>,
-    /// Whether the client serves one binding of Spring Cloud Stream.
-    pub(crate) is_binding: bool,
-    /// The id of the client's application. Clients with the same application and profile run in one process
-    /// and are checked together.
-    pub(crate) application: Option<String>,
-    /// The application's name in a config repository, if its module is not in the project.
-    pub(crate) served_name: Option<String>,
-    /// The files that a config server also sends to other services.
-    pub(crate) shared_files: Vec<Source>,
     pub(crate) declared: Option<Arc<DeclaredClient>>,
     /// Whether the layers are plain properties files, which rules read as they read one such file.
     pub(crate) has_whole_files: bool,
     /// Whether the keys under a declared prefix have a spelling that the application must translate.
     pub(crate) has_translated_names: bool,
-    pub(crate) profiles: Profiles,
-    /// The Compose service or workload whose variables the client gets.
-    pub(crate) environment: Option<Workload>,
-    /// The directory of the build module that `environment` runs.
-    pub(crate) deployed_module: Option<PathBuf>,
-    /// The container that runs `deployed_module`.
-    pub(crate) container: Option<ContainerId>,
-    /// The listeners that are known to use this consumer.
-    pub(crate) listeners: Vec<Listener>,
-    /// Whether the code shows that no listener container starts this Spring producer's transactions.
-    pub(crate) serves_no_listener: bool,
-    /// Whether the consumer's topics are known, and its module sends to none of them.
-    pub(crate) reads_only_external_topics: bool,
     /// The client's framework, profile, release and container. `given` and `partly` are derived from the
     /// layers.
     pub(crate) metadata: ClientMetadata,
     /// Whether the layers are the client's entire configuration, as `--complete` declares for a file.
     pub(crate) is_complete: bool,
-    /// Whether no unread code can add a key. Unlike `is_complete`, this also holds for one branch of the code.
-    pub(crate) has_all_keys: bool,
-    /// Whether only the application's variables or served files are known. The lowest layer is then open.
-    pub(crate) lacks_application_files: bool,
-    /// Whether code sets `sasl.jaas.config` if the deployment supplies it.
-    pub(crate) has_guarded_login: bool,
-    /// The file of another module whose factory bean replaces this default client of Spring Boot.
-    pub(crate) replaced_by: Option<Source>,
-    /// Whether served or mounted files are known, and nothing is unread except the application's own files.
-    pub(crate) lacks_only_module: bool,
-    /// The delivery settings that differ if the application imports its served files.
-    pub(crate) if_imported: Vec<(String, String)>,
     /// Whether open layers are assumed to be empty, just as a fallback value in code is assumed to apply.
     pub(crate) assumes_no_other_settings: bool,
-    /// Whether the settings are the environment variables of an image whose start script is unknown.
-    pub(crate) has_unknown_image: bool,
-    /// The number of instances that run with this configuration, if a deployment specifies it.
-    pub(crate) replicas: Option<usize>,
     /// The reason why the settings are only inferred to reach a client. `None` if the reader observed it.
     pub(crate) inference: Option<Inference>,
     /// Whether the settings are a named section that no client library reads by itself.
@@ -117,54 +64,38 @@ pub(crate) struct LayeredClient {
     pub(crate) is_test: bool,
     /// Whether the service never creates this client. Rules check its settings, but it has no guarantees.
     pub(crate) is_unused: bool,
-    /// Whether code is known to send with this default producer of Spring Boot, even if no line configures it.
-    pub(crate) is_used_to_send: bool,
     /// Whether the client is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
     pub(crate) caveats: Vec<Caveat>,
     pub(crate) overrides: Vec<Override>,
-    pub(crate) offset_links: Vec<OffsetLink>,
-    pub(crate) late_commit: Option<LateCommit>,
-    /// Set if Flink, a channel or a library such as Reactor polls the consumer.
-    pub(crate) framework_commits: Option<FrameworkCommits>,
-    /// The configured classes whose names suggest the opposite of their function, such as a `…Serializer`
-    /// that deserializes.
-    pub(crate) misnamed_classes: Vec<String>,
     /// The strategy that fixes use to add a key. `None` if keys cannot be added.
     pub(crate) insertion: Option<Arc<dyn Insertion>>,
     /// Files that affect the client without containing any of its settings, such as a file that activates a
     /// profile.
     pub(crate) depends_on: Vec<Source>,
-    /// For the client of a mounted file, the modules whose own files it lies over.
-    pub(crate) overlaid_modules: Vec<PathBuf>,
-    /// Digests of the unapplied patches and overrides that may change the client.
-    pub(crate) patch_digests: Vec<u16>,
     pub(crate) problems: Vec<Problem>,
     /// The parts of the configuration that could not be checked. Spans are in `file`.
     pub(crate) gaps: Vec<Gap>,
-    /// Whether code builds the client from the application's Kafka properties.
-    #[cfg(feature = "tree-sitter")]
-    pub(crate) uses_application: bool,
-    /// The exactly-once sink that uses this client as its transactional producer.
-    pub(crate) sink: Option<Arc<ExactlyOnceSink>>,
-    /// The option or call that gives a Flink sink a known guarantee other than exactly-once.
-    pub(crate) weaker_delivery: Option<FileSpan>,
+    pub(crate) code: CodeFacts,
+    pub(crate) application: ApplicationFacts,
+    pub(crate) deployment: DeploymentFacts,
+    pub(crate) commits: CommitFacts,
 }
 
 impl LayeredClient {
     /// Whether the project has the code or the application that creates the client.
     pub(crate) const fn has_code(&self) -> bool {
-        self.call.is_some() || (self.application.is_some() && !self.lacks_application_files)
+        self.code.call.is_some() || (self.application.id.is_some() && !self.application.lacks_own_files)
     }
 
     /// Whether the client is known to take part in committing offsets in a transaction.
     pub(crate) fn has_certain_offset_link(&self) -> bool {
-        self.offset_links.iter().any(|link| link.is_certain)
+        self.commits.offset_links.iter().any(|link| link.is_certain)
     }
 
     /// Whether code outside tests creates the client.
     pub(crate) fn is_in_main_code(&self) -> bool {
-        self.call.is_some() && !self.is_test
+        self.code.call.is_some() && !self.is_test
     }
 
     /// Whether the whole file with this display path is a layer of the client.
@@ -178,10 +109,11 @@ impl LayeredClient {
     }
 
     pub(crate) fn endpoint(&self) -> Option<EndpointKind> {
-        self.channel
+        self.application
+            .channel
             .as_ref()
             .map(|_| EndpointKind::Channel)
-            .or(self.is_binding.then_some(EndpointKind::Binding))
+            .or(self.application.is_binding.then_some(EndpointKind::Binding))
     }
 
     pub(crate) fn new(file: &Source, layers: Vec<ClientLayer>) -> Self {
@@ -192,58 +124,28 @@ impl LayeredClient {
             role: None,
             library: ClientLibrary::Java,
             release_source: ReleaseSource::Newest,
-            implied_release: None,
             name: None,
-            variable: None,
-            call: None,
-            channel: None,
-            is_binding: false,
-            application: None,
-            served_name: None,
-            shared_files: Vec::new(),
             declared: None,
             has_whole_files: false,
             has_translated_names: false,
-            profiles: Profiles::default(),
-            environment: None,
-            deployed_module: None,
-            container: None,
-            listeners: Vec::new(),
             metadata: ClientMetadata::default(),
             is_complete: false,
-            has_all_keys: false,
-            lacks_application_files: false,
-            has_guarded_login: false,
-            replaced_by: None,
-            lacks_only_module: false,
-            if_imported: Vec::new(),
             assumes_no_other_settings: false,
-            has_unknown_image: false,
-            replicas: None,
             inference: None,
             is_unclaimed_section: false,
             is_test: false,
             is_unused: false,
-            is_used_to_send: false,
             has_started: false,
-            serves_no_listener: false,
-            reads_only_external_topics: false,
             caveats: Vec::new(),
             overrides: Vec::new(),
-            offset_links: Vec::new(),
-            late_commit: None,
-            framework_commits: None,
-            misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),
-            overlaid_modules: Vec::new(),
-            patch_digests: Vec::new(),
             problems: Vec::new(),
             gaps: Vec::new(),
-            #[cfg(feature = "tree-sitter")]
-            uses_application: false,
-            sink: None,
-            weaker_delivery: None,
+            code: CodeFacts::default(),
+            application: ApplicationFacts::default(),
+            deployment: DeploymentFacts::default(),
+            commits: CommitFacts::default(),
         }
     }
 
@@ -277,12 +179,12 @@ impl LayeredClient {
     /// Returns the client's name without that of the container which runs it.
     pub(crate) fn name_in_every_container(&self) -> Option<&str> {
         let name = self.name.as_deref()?;
-        self.environment.as_ref().map_or(Some(name), |workload| workload.own_name(name))
+        self.deployment.workload.as_ref().map_or(Some(name), |workload| workload.own_name(name))
     }
 
     /// Identifies the container whose variables are this client's settings.
     pub(crate) fn container_id(&self) -> Option<ContainerId> {
-        self.environment.as_ref().map(|workload| ContainerId {
+        self.deployment.workload.as_ref().map(|workload| ContainerId {
             environment: workload.environment_name(),
             name: workload.client_prefix(),
             manifest: self.file.name().into(),
@@ -306,7 +208,7 @@ impl LayeredClient {
         self.library == ClientLibrary::Java
             && self.role.is_none()
             && self.name.is_none()
-            && self.application.is_none()
+            && self.application.id.is_none()
             && !self.is_open()
     }
 

@@ -13,8 +13,8 @@ use crate::{
 /// mentions the function or variable that provides the client.
 pub(crate) fn factory_callers(client: &LayeredClient, files: &Files) -> Vec<PathBuf> {
     struct Importers(Vec<SourceFile>);
-    let Some(call) = &client.call else { return Vec::new() };
-    let provider = match &client.variable {
+    let Some(call) = &client.code.call else { return Vec::new() };
+    let provider = match &client.code.variable {
         Some(variable) if call.caller.is_empty() => variable,
         _ => &call.caller,
     };

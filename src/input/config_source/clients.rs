@@ -65,9 +65,9 @@ pub(crate) fn build_clients(
             let first = *seen.entry(fingerprint).or_insert(clients.len());
             if !needs_all && let Some(equal) = clients.get_mut(first) {
                 let mut names = profile_names(environment);
-                names.retain(|name| !equal.profiles.active.contains(name));
-                equal.profiles.active.append(&mut names);
-                equal.profiles.is_default_launch |= is_default_launch;
+                names.retain(|name| !equal.application.profiles.active.contains(name));
+                equal.application.profiles.active.append(&mut names);
+                equal.application.profiles.is_default_launch |= is_default_launch;
                 continue;
             }
 
@@ -77,10 +77,10 @@ pub(crate) fn build_clients(
                 None => new_client_for_file(&draft, environment, assignments),
             };
             client.metadata.profile.clone_from(&profile);
-            client.profiles.active = profile_names(environment);
-            client.profiles.known = Arc::clone(&known_profiles);
-            client.profiles.is_default_launch = is_default_launch;
-            client.profiles.unmentioned = Arc::clone(&unmentioned);
+            client.application.profiles.active = profile_names(environment);
+            client.application.profiles.known = Arc::clone(&known_profiles);
+            client.application.profiles.is_default_launch = is_default_launch;
+            client.application.profiles.unmentioned = Arc::clone(&unmentioned);
 
             let mut client = finish_client(client, draft, environment);
             // Anything that may override the container's variables may also override the properties that they
@@ -283,7 +283,7 @@ fn open_lower_layers(
 ) -> Option<ClientLayer> {
     let is_default = |setting: &mut LayerSetting| !matches!(setting.origin, LayerOrigin::File(_));
     let mut defaults: Vec<_> = draft.settings.extract_if(.., is_default).collect();
-    client.lacks_application_files = true;
+    client.application.lacks_own_files = true;
     defaults.retain(|setting| !draft.is_set_in_file(&setting.key));
     if environment.has_only_variables() {
         // Variables are a small part of an application, so only the defaults that the written answers need are kept.
@@ -325,27 +325,27 @@ fn finish_client(
     }
     client.layers.extend(layers);
     client.layers.extend(draft.overridden_by.map(ClientLayer::open));
-    client.lacks_only_module =
+    client.application.lacks_only_module =
         environment.is_fragment && !environment.has_only_variables() && client.open_reasons().count() == 1;
     client.layers.extend(placeholders);
 
-    client.if_imported = draft.if_imported;
-    client.profiles.served_files.extend(environment.levels.iter().filter_map(|level| {
+    client.application.if_imported = draft.if_imported;
+    client.application.profiles.served_files.extend(environment.levels.iter().filter_map(|level| {
         let profile = level.served.as_ref()?.profile.clone()?;
         Some((level.source.file.as_ref()?.document.source().name().to_owned(), profile))
     }));
     let shared = environment.levels.iter().filter(|level| is_shared(level));
-    client.shared_files =
+    client.application.shared_files =
         shared.filter_map(|level| Some(level.source.file.as_ref()?.document.source().clone())).collect();
-    client.served_name.clone_from(&environment.served_name);
+    client.application.served_name.clone_from(&environment.served_name);
 
-    client.channel = draft.channel;
-    client.is_binding = draft.is_binding;
+    client.application.channel = draft.channel;
+    client.application.is_binding = draft.is_binding;
     client.caveats = draft.caveats;
-    client.offset_links = draft.offset_links;
-    client.framework_commits = draft.framework_commits;
+    client.commits.offset_links = draft.offset_links;
+    client.commits.by_framework = draft.framework_commits;
     client.is_unused = draft.is_unused;
-    client.replicas = client.replicas.or(draft.replicas);
+    client.deployment.replicas = client.deployment.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);
 
     if draft.framework == Host::Application {

@@ -9,13 +9,14 @@ use super::{
     Contents, GrammarContext, LoadedMounts, ModuleLink, Part, clients::brokers_by_host, env_var::EnvVar,
 };
 use crate::{
-    base::sort::sorted_unique,
-    base::source::Source,
-    input::client::{
-        ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient, PrefixedInsertion,
-        SettingLocation, attach,
+    base::{sort::sorted_unique, source::Source},
+    input::{
+        client::{
+            ClientLayer, DeploymentFacts, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
+            PrefixedInsertion, SettingLocation, attach,
+        },
+        document::{ClientKind, Document, Gap, Grammar, Syntax, UNKNOWN, unparsed_document},
     },
-    input::document::{ClientKind, Document, Gap, Grammar, Syntax, UNKNOWN, unparsed_document},
 };
 
 /// Creates the grammar for a part of the current file (`None`), or for another file of the given syntax.
@@ -192,14 +193,17 @@ fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_
     });
 
     LayeredClient {
-        has_unknown_image: part.has_unknown_image,
+        deployment: DeploymentFacts {
+            workload: part.workload,
+            replicas: part.replicas,
+            has_unknown_image: part.has_unknown_image,
+            ..DeploymentFacts::default()
+        },
         insertion: Some(Arc::new(PrefixedInsertion { document: insertion, prefix: String::new() })),
         problems: part.client_problems,
         name: part.name,
-        environment: part.workload,
         inference: part.inference,
         is_unused: part.is_unused,
-        replicas: part.replicas,
         depends_on: part.depends_on,
         metadata: part.metadata,
         ..LayeredClient::new(source, layers)

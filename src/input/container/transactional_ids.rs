@@ -15,7 +15,7 @@ use crate::{
 /// file.
 pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
     let mut first_uses = HashMap::new();
-    for client in clients.iter_mut().filter(|client| client.replicas != Some(0)) {
+    for client in clients.iter_mut().filter(|client| client.deployment.replicas != Some(0)) {
         let (Some((id, brokers, at)), Some(name)) = (id_on_shared_brokers(client), &client.name) else {
             continue;
         };
@@ -24,7 +24,8 @@ pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
         let first = first_uses.entry(shared).or_insert_with(|| service.to_owned());
         if first != service {
             // Before 3.0, spring-kafka's listener containers append the input partition.
-            let is_per_partition = Host::Spring.is_source_of(&client.metadata) && !client.serves_no_listener;
+            let is_per_partition =
+                Host::Spring.is_source_of(&client.metadata) && !client.code.serves_no_listener;
             let problem =
                 Problem::new(rule_id::TRANSACTIONAL_ID_SHARED, &at.raw_key).with_location(at.entry());
             let problem = problem.variant("services").with_arg("owner", service).with_arg("part", &*first);

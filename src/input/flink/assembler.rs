@@ -43,7 +43,7 @@ impl Assembler for SqlScripts {
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
         let mut assembly = assemble_script(root, files).unwrap_or_default();
-        if assembly.clients.iter().any(|client| client.sink.is_some()) {
+        if assembly.clients.iter().any(|client| client.commits.sink.is_some()) {
             report_shared_prefixes(&mut assembly.clients, &sinks_in_same_directory(root, files));
         }
         assembly
@@ -79,7 +79,7 @@ fn exactly_once_clients(path: &Path, files: &Files) -> Vec<LayeredClient> {
     assembly
         .into_iter()
         .flat_map(|assembly| assembly.clients)
-        .filter(|client| client.sink.is_some())
+        .filter(|client| client.commits.sink.is_some())
         .collect()
 }
 

@@ -39,7 +39,7 @@ fn source_caveat(client: &LayeredClient) -> Option<Caveat> {
 
 /// Without checkpoints, the sink sets no transactional id. Old releases then lose what only that id gave them.
 fn sink_caveats(client: &LayeredClient) -> Vec<Caveat> {
-    let Some(sink) = client.sink.as_ref().filter(|sink| sink.may_lack_checkpoints()) else {
+    let Some(sink) = client.commits.sink.as_ref().filter(|sink| sink.may_lack_checkpoints()) else {
         return Vec::new();
     };
     if is_written(client, "enable.idempotence") {

@@ -19,7 +19,7 @@ pub(crate) struct SinksByPrefix(HashMap<IdNamespace, Vec<Arc<ExactlyOnceSink>>>)
 impl SinksByPrefix {
     pub(super) fn add(&mut self, client: &LayeredClient) {
         if let Some(ids) = id_namespace(client)
-            && let Some(sink) = &client.sink
+            && let Some(sink) = &client.commits.sink
         {
             self.0.entry(ids).or_default().push(Arc::clone(sink));
         }
@@ -32,7 +32,7 @@ impl SinksByPrefix {
 }
 
 fn id_namespace(client: &LayeredClient) -> Option<IdNamespace> {
-    let sink = client.sink.as_deref().filter(|sink| sink.job.is_some())?;
+    let sink = client.commits.sink.as_deref().filter(|sink| sink.job.is_some())?;
     match (client.settings().rfind(|setting| setting.key == "bootstrap.servers")?, &sink.prefix) {
         (LayerSetting { value: LayerValue::Known(brokers), .. }, TransactionalIdPrefix::Known(prefix, _)) => {
             Some((brokers.clone(), prefix.clone()))
@@ -50,7 +50,7 @@ fn prefix_location(sink: &ExactlyOnceSink) -> &FileSpan {
 pub(crate) fn report_shared_prefixes(clients: &mut [LayeredClient], others: &SinksByPrefix) {
     let mut earlier = SinksByPrefix::default();
     for client in clients {
-        let Some(sink) = client.sink.clone() else { continue };
+        let Some(sink) = client.commits.sink.clone() else { continue };
         let at = prefix_location(&sink);
         let in_earlier_files = others
             .sinks_sharing_prefix(client)

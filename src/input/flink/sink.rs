@@ -34,7 +34,7 @@ pub(crate) fn mark_run_time_choice(client: &mut LayeredClient, at: &FileSpan) {
 impl ExactlyOnceSink {
     /// Returns the exactly-once sink whose producer is `client`, if any.
     pub(crate) fn of(client: &Document) -> Option<&Self> {
-        client.client()?.sink.as_deref()
+        client.client()?.commits.sink.as_deref()
     }
 
     pub(super) const fn may_lack_checkpoints(&self) -> bool {
@@ -81,6 +81,6 @@ impl ExactlyOnceSink {
 
         client.depends_on.push(self.guarantee.source.clone());
         client.depends_on.extend(self.limits.periods().map(|period| period.at.source.clone()));
-        client.sink = Some(Arc::new(self));
+        client.commits.sink = Some(Arc::new(self));
     }
 }

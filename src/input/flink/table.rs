@@ -150,7 +150,7 @@ impl<'a> TableReader<'a> {
         if role == Role::Producer {
             self.configure_sink(&mut client);
         } else {
-            client.framework_commits = Some(self.commits_on_checkpoints());
+            client.commits.by_framework = Some(self.commits_on_checkpoints());
             self.configure_source(&mut client, connector);
         }
         if self.job.has_legacy_tables {
@@ -166,7 +166,7 @@ impl<'a> TableReader<'a> {
             mark_run_time_choice(client, &guarantee.into());
         }
         if !guarantee.marked_value().eq_ignore_ascii_case("exactly-once") {
-            client.weaker_delivery = known_value(guarantee).map(|_| guarantee.into());
+            client.commits.weaker_delivery = known_value(guarantee).map(|_| guarantee.into());
             return;
         }
 

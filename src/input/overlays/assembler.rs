@@ -253,7 +253,8 @@ fn mark_values_worker(client: &mut LayeredClient, files: &Files) -> bool {
 
 fn apply(change: &Change, client: &mut LayeredClient) {
     if is_within(client, &change.at) {
-        if client.deployed_module.is_none() && client.embedded_file().is_none() && !change.places.is_empty() {
+        if client.deployment.module.is_none() && client.embedded_file().is_none() && !change.places.is_empty()
+        {
             client.inference = client.inference.or((change.noun == "patch").then_some(Inference::OpenLayer));
             if !client.is_open() {
                 client.assumes_no_other_settings = true;
@@ -264,14 +265,15 @@ fn apply(change: &Change, client: &mut LayeredClient) {
         return;
     }
 
-    let runs_in = |name: &str| client.environment.as_ref().is_some_and(|workload| workload.name() == name);
+    let runs_in =
+        |name: &str| client.deployment.workload.as_ref().is_some_and(|workload| workload.name() == name);
     if !change.places.iter().any(|(at, name)| is_within(client, at) || runs_in(name)) {
         return;
     }
 
     // Find the keys that the change may set.
-    let selects_files = client.application.is_some()
-        && !client.lacks_application_files
+    let selects_files = client.application.id.is_some()
+        && !client.application.lacks_own_files
         && change
             .names
             .iter()
@@ -314,7 +316,7 @@ fn apply(change: &Change, client: &mut LayeredClient) {
     }
 
     client.depends_on.push(change.at.source.clone());
-    client.patch_digests.push(change.digest);
+    client.deployment.patch_digests.push(change.digest);
     if changes_release {
         add_open_layer(client, RELEASE_KEYS.into(), reason.clone(), Some(change.at.clone()));
         // Defaults are below all written settings.

@@ -253,8 +253,8 @@ impl<'a> ClientConfig<'a> {
             );
         }
 
-        if let Some(client) = document.client().filter(|client| !client.if_imported.is_empty()) {
-            let imported = self.with_changes(&client.if_imported, &[], "");
+        if let Some(client) = document.client().filter(|client| !client.application.if_imported.is_empty()) {
+            let imported = self.with_changes(&client.application.if_imported, &[], "");
             for other in imported.resolve_known_settings(resolved.inner, resolved.effective.version) {
                 certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
             }

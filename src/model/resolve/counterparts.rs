@@ -53,13 +53,13 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
         // One side may lack some profiles. A client without a profile therefore lists none, and can stand in for any.
         let profile = document.profile(None);
         let profiles = if profile.is_some() {
-            let active = document.client().into_iter().flat_map(|client| &client.profiles.active);
+            let active = document.client().into_iter().flat_map(|client| &client.application.profiles.active);
             sorted_unique(active.map(String::as_str).chain(profile))
         } else {
             Vec::new()
         };
 
-        let is_deployed = document.client().is_some_and(|client| client.deployed_module.is_some());
+        let is_deployed = document.client().is_some_and(|client| client.deployment.module.is_some());
         Self {
             service: &identity.service,
             location: &identity.location,

@@ -227,7 +227,7 @@ impl ResolvedClient<'_> {
             because.extend(last_open.and_then(|layer| layer.opened_at.as_ref()).map(reference_to));
         }
         if holds.is_none() {
-            let imported = self.document.client().and_then(|client| client.if_imported.first());
+            let imported = self.document.client().and_then(|client| client.application.if_imported.first());
             because.extend(imported.map(|(key, _)| {
                 format!("; {key} differs if the service imports its files, because it first asks for the profile `default`")
             }));

@@ -15,7 +15,7 @@ type ProfileIdentity<'a> = (&'a str, Option<Span>, Option<&'a str>, Role);
 fn identity(document: &Document, role: Role) -> Option<ProfileIdentity<'_>> {
     let client = document.client()?;
     let source = document.source();
-    Some(match &client.application {
+    Some(match &client.application.id {
         Some(application) if !is_source_code(source.file_name()) => {
             (application, None, client.name.as_deref(), role)
         }

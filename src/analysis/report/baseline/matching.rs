@@ -145,7 +145,7 @@ fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) 
     // The line may have come from a profile that is gone.
     let clients = report.file(finding.file).document.parts().iter().filter_map(Document::client);
     let mentioned_profiles: HashSet<_> =
-        clients.flat_map(|client| client.profiles.mentioned()).map(String::as_str).collect();
+        clients.flat_map(|client| client.application.profiles.mentioned()).map(String::as_str).collect();
     if !stored.reach.profiles().all(|profile| mentioned_profiles.contains(profile)) {
         return false;
     }

@@ -99,7 +99,9 @@ impl Requirement {
         let label = document.profile(None);
         let is_active = |name: &String| match document.client() {
             Some(LayeredClient { declared: Some(declared), .. }) => declared.is_selected_by(name),
-            Some(client) => client.profiles.include(name, label, client.environment.is_some()),
+            Some(client) => {
+                client.application.profiles.include(name, label, client.deployment.workload.is_some())
+            }
             None => label.is_none_or(|names| names.split(',').any(|profile| profile == name)),
         };
         self.covers_service(document.identity().service_name())
@@ -114,7 +116,7 @@ impl Requirement {
     fn excludes_profiles_of(&self, document: &Document) -> bool {
         !self.editable_profiles.is_empty()
             && document.client().is_some_and(|client| {
-                !client.profiles.known.is_empty()
+                !client.application.profiles.known.is_empty()
                     || client.sources().any(|source| is_application_file(source.file_name()))
             })
     }
@@ -191,7 +193,8 @@ impl Requirement {
 /// not decide this.
 fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
     let has_profile = document.client().is_some_and(|client| {
-        client.profiles.active.contains(name) && !client.profiles.unmentioned.contains(name)
+        client.application.profiles.active.contains(name)
+            && !client.application.profiles.unmentioned.contains(name)
     });
     document
         .identity()

@@ -49,7 +49,7 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
 
     let layer = &layered.layers[index];
     let overriding = &layered.layers[index + 1..];
-    let is_in_code = layered.call.is_some();
+    let is_in_code = layered.code.call.is_some();
     let is_custom_map = is_in_code && layered.inference == Some(Inference::CustomMap);
 
     if layer.open.as_ref().is_some_and(|open| open.needs_rendering) {

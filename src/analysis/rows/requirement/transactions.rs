@@ -40,10 +40,10 @@ pub(super) fn transactional_setting(
         return None;
     }
     Some(match document.client() {
-        Some(own) if own.is_binding => {
+        Some(own) if own.application.is_binding => {
             "spring.cloud.stream.kafka.binder.transaction.transaction-id-prefix".into()
         }
-        Some(own) if own.call.is_none() && Host::of(document) == Some(Host::Spring) => {
+        Some(own) if own.code.call.is_none() && Host::of(document) == Some(Host::Spring) => {
             "spring.kafka.producer.transaction-id-prefix".into()
         }
         _ => document.name_of(&format!("{}{name}", config.prefix(None, &[version]))),

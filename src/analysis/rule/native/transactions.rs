@@ -29,7 +29,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let is_prefixed = cx.own.file.is_prefixed();
     let awaits_group = setting.by.is_none()
         && cx.own.file.completeness != Completeness::Complete
-        && !cx.own.file.document.client().is_some_and(|client| client.has_all_keys)
+        && !cx.own.file.document.client().is_some_and(|client| client.code.has_all_keys)
         && cx.inner.is_none();
     let commits = client.guarantees.auto_commit.unwrap_or(setting.value == Value::Boolean(true));
     // If the application stores offsets itself, librdkafka only commits processed records.
@@ -49,7 +49,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
 pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let client = cx.own.file.document.client()?;
     let effective = cx.own.effective;
-    let LateCommit { at, variant, shows_loss } = client.late_commit.as_ref()?;
+    let LateCommit { at, variant, shows_loss } = client.commits.late.as_ref()?;
     let setting = effective.setting(key::ENABLE_AUTO_COMMIT)?;
     if !effective.guarantees.auto_commit? || client.may_load(setting.definition.key.name()) {
         return None;
@@ -76,7 +76,7 @@ pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
 /// Reports a constant `transactional.id` in a workload that has several replicas.
 pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let document = cx.own.file.document;
-    let replicas = document.client()?.replicas.filter(|replicas| *replicas > 1)?;
+    let replicas = document.client()?.deployment.replicas.filter(|replicas| *replicas > 1)?;
     let (_, entry) = cx.entry(KeyRef::Own(key::TRANSACTIONAL_ID))?;
     let mut unread = document.client()?.overriding_layers(entry.key).flat_map(|layer| &layer.open);
     let may_vary = unread.any(|source| !source.is_outside)
@@ -85,7 +85,7 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     // Before 3.0, spring-kafka's listener containers append the input partition and need a common prefix.
     let is_per_partition = Host::of(document) == Some(Host::Spring)
         && cx.own.effective.version < release!("3.3.0")
-        && !document.client()?.serves_no_listener;
+        && !document.client()?.code.serves_no_listener;
     (!may_vary && !is_per_partition && !entry.trimmed_marked_value().is_empty()).then(|| {
         ClientProblem::new([key::TRANSACTIONAL_ID])
             .variant(Variant::Replicas)

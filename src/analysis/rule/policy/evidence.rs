@@ -71,7 +71,7 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
     {
         return false;
     }
-    if (client.lacks_application_files || client.assumes_no_other_settings)
+    if (client.application.lacks_own_files || client.assumes_no_other_settings)
         && PolicyFlag::SingleCause.applies_to(finding)
     {
         return false;
@@ -89,7 +89,7 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
 /// The finding assumes that some keys are unset, but the module may set them, so the help lists those keys. The fix
 /// is marked as unsafe, because it may override the module's values.
 pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
-    let lacks_module = input.document.client().is_some_and(|client| client.lacks_only_module);
+    let lacks_module = input.document.client().is_some_and(|client| client.application.lacks_only_module);
     if !lacks_module
         || Rule::reports_requirement(finding.rule)
         || !assumes_overridable_key_is_unset(input, finding)

@@ -37,7 +37,7 @@ pub(super) fn fix_affects_other_profiles(finding: &Finding, client: &Document) -
 
 /// Returns the profiles that activate the property before `offset` in one of a client's files.
 fn profiles_in(client: &Document, source: &Source, offset: usize) -> Vec<String> {
-    let mut served = client.client().into_iter().flat_map(|client| &client.profiles.served_files);
+    let mut served = client.client().into_iter().flat_map(|client| &client.application.profiles.served_files);
     served
         .find(|(name, _)| name == source.name())
         .map_or_else(|| profiles_at(source, offset), |(_, profile)| vec![profile.clone()])

@@ -212,7 +212,7 @@ pub(super) fn framework_runs_the_poll_loop(input: &RuleInput<'_>, finding: &Find
 
 /// Whether the rule is about group membership, but the consumer assigns partitions itself, as a Flink source does.
 pub(super) fn consumer_joins_no_group(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let code = input.document.client().filter(|client| client.call.is_some()).map(|client| &client.file);
+    let code = input.document.client().filter(|client| client.code.call.is_some()).map(|client| &client.file);
     let only_assigns =
         || code.is_some_and(|file| file.contains_any(&[".assign("]) && !file.contains_any(&["subscribe"]));
     PolicyFlag::GroupMember.applies_to(finding)
@@ -227,8 +227,8 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         return false;
     }
 
-    let sends =
-        input.role == Role::Streams || input.document.client().is_some_and(|client| client.is_used_to_send);
+    let sends = input.role == Role::Streams
+        || input.document.client().is_some_and(|client| client.code.is_used_to_send);
     let is_essential = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends);
     let is_expected_with_addresses =
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
@@ -346,7 +346,7 @@ pub(super) fn schema_registry_url_is_unused(input: &RuleInput<'_>, finding: &Fin
 
 /// Whether the conditions of a bean keep the client from being created under its profiles. It then has no row either.
 pub(super) fn client_is_switched_off(input: &RuleInput<'_>, _: &Finding) -> bool {
-    input.document.client().is_some_and(|client| client.profiles.is_switched_off)
+    input.document.client().is_some_and(|client| client.application.profiles.is_switched_off)
 }
 
 pub(super) fn client_has_started(input: &RuleInput<'_>, finding: &Finding) -> bool {
@@ -408,7 +408,7 @@ pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Fin
 pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let document = input.document;
     if finding.rule == rule_id::JAAS_CONFIG_MISSING
-        && document.client().is_some_and(|client| client.has_guarded_login)
+        && document.client().is_some_and(|client| client.code.has_guarded_login)
     {
         return true;
     }
@@ -426,7 +426,8 @@ pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &
     let is_set = || finding.keys.first().is_some_and(|key| entry(input.document, key).is_some());
     let is_written = || finding.span.is_some() || entries(finding, input.document).next().is_some();
     assumes_overridable_key_is_unset(input, finding)
-        && !(input.document.client().is_some_and(|client| client.lacks_only_module) && is_written())
+        && !(input.document.client().is_some_and(|client| client.application.lacks_only_module)
+            && is_written())
         && !(PolicyFlag::SingleCause.applies_to(finding) && is_set() && !is_replaced_factory(input))
 }
 
@@ -434,12 +435,17 @@ pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &
 /// checked instead.
 fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
     Host::of(input.document) == Some(Host::Spring)
-        && input.document.client().is_some_and(|client| client.role.is_none() && client.application.is_none())
+        && input
+            .document
+            .client()
+            .is_some_and(|client| client.role.is_none() && client.application.id.is_none())
 }
 
 pub(super) fn unread_config_may_set_intended_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
     input.document.client().is_some_and(|client| {
-        client.is_open() && !client.lacks_only_module && PolicyFlag::MisnamedKey.applies_to(finding)
+        client.is_open()
+            && !client.application.lacks_only_module
+            && PolicyFlag::MisnamedKey.applies_to(finding)
     })
 }
 
@@ -448,7 +454,7 @@ pub(super) fn unread_config_may_set_intended_key(input: &RuleInput<'_>, finding:
 pub(super) fn start_script_may_read_the_variable(input: &RuleInput<'_>, finding: &Finding) -> bool {
     input.document.client().is_some_and(|client| {
         let is_broker = client.metadata.reader == Some(ClientKind::Broker);
-        client.has_unknown_image && (is_broker || PolicyFlag::MisnamedKey.applies_to(finding))
+        client.deployment.has_unknown_image && (is_broker || PolicyFlag::MisnamedKey.applies_to(finding))
     })
 }
 
@@ -491,7 +497,11 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
     };
 
-    let active = document.client().into_iter().flat_map(|client| &client.profiles.active).map(String::as_str);
+    let active = document
+        .client()
+        .into_iter()
+        .flat_map(|client| &client.application.profiles.active)
+        .map(String::as_str);
     let profiles: Vec<_> =
         active.chain(document.profile(None).into_iter().flat_map(|list| list.split(','))).collect();
     let has_only_early_profiles =
@@ -537,10 +547,10 @@ pub(super) fn pair_uses_different_topics(
     let Some(producer) = other.document.client() else { return false };
 
     // A binding's topic is not in the code.
-    let is_binding = producer.name.is_some() && producer.call.is_none();
+    let is_binding = producer.name.is_some() && producer.code.call.is_none();
     finding.rule == rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
-        && consumer.reads_only_external_topics
-        && consumer.application == producer.application
+        && consumer.code.reads_only_external_topics
+        && consumer.application.id == producer.application.id
         && Host::of(other.document) == Some(Host::Spring)
         && !is_binding
 }

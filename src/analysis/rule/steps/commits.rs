@@ -22,7 +22,7 @@ pub(crate) fn step_to_commit(consumer: &Document) -> Option<RemainingStep> {
     }
     let Some(client) = consumer.client() else { return Some(RemainingStep::CommitInJavaLoop) };
 
-    let step = match (Host::of(consumer), client.framework_commits) {
+    let step = match (Host::of(consumer), client.commits.by_framework) {
         (Some(Host::Spring), _) if !has_listener_container(client) => {
             RemainingStep::CommitInLoopBesideListeners
         }

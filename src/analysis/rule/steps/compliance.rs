@@ -56,7 +56,9 @@ impl ClientPart<'_> {
 
     /// Whether the file that creates this producer is seen to begin transactions.
     pub(super) fn sends_in_transactions(self) -> bool {
-        let Some(client) = self.part.client().filter(|client| client.call.is_some()) else { return false };
+        let Some(client) = self.part.client().filter(|client| client.code.call.is_some()) else {
+            return false;
+        };
         may_have_role(self.part, Role::Producer)
             && self.is_alone_in_file(Role::Producer)
             && normalized_code(&client.file).contains(".begintransaction(")

@@ -137,7 +137,7 @@ impl<'a> ReaderFindings<'a> {
         let mut repeats = Vec::new();
         for (id, in_code) in &self.by_client {
             let part = id.document(files);
-            let Some(client) = part.client().filter(|client| client.call.is_some()) else { continue };
+            let Some(client) = part.client().filter(|client| client.code.call.is_some()) else { continue };
             let layers = client.layers.iter().filter_map(|layer| layer.document.as_ref());
             let loaded_files = layers.filter_map(|layer| self.inventory.index_of(layer.source()));
 

@@ -220,12 +220,12 @@ fn check_removed_applications(
     let mut empty_files = Vec::new();
     for part in old.pass.run.report.files.iter().flat_map(|file| file.document.parts()) {
         let Some(client) = part.client() else { continue };
-        let Some(name) = &client.served_name else { continue };
+        let Some(name) = &client.application.served_name else { continue };
         let service = &part.identity().service;
         if !kept.contains(service) && !exists(client.file.name()) {
             // This line is valid both as YAML and as properties.
             empty_files.push((client.file.name(), format!("spring.application.name: {name}\n")));
-            for file in client.shared_files.iter().filter(|file| exists(file.name())) {
+            for file in client.application.shared_files.iter().filter(|file| exists(file.name())) {
                 removed.entry(service).or_default().insert(file.name().to_owned());
             }
         }

@@ -84,7 +84,7 @@ fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTree
         crate::input::overlays::mark_overlaid_clients(&mut assembly, files);
         for client in &mut assembly.clients {
             super::outside_sources::verify(client, files);
-            client.is_test |= client.lacks_application_files && is_in_test_step(client);
+            client.is_test |= client.application.lacks_own_files && is_in_test_step(client);
         }
         ((index, root), assembly)
     }));

@@ -73,13 +73,13 @@ impl ParsedFile<'_> {
         let undeclared = parts
             .iter()
             .filter(|part| part.release().is_none() && part.client_kind() != Some(ClientKind::Broker));
-        let modules = undeclared.map(|part| part.client()?.deployed_module.clone());
+        let modules = undeclared.map(|part| part.client()?.deployment.module.clone());
 
         ReleaseClues {
             runs_outside_application: runs_outside_application(document, classification)
                 || runs_on_connector_of_cluster(document, files),
             has_only_brokers: classification.kind.role() == Some(Role::Broker),
-            implied: parts.iter().filter_map(|part| part.client()?.implied_release).max(),
+            implied: parts.iter().filter_map(|part| part.client()?.code.implied_release).max(),
             deployed_modules: modules.collect::<Option<_>>().unwrap_or_default(),
             is_logged: logs::has_started_client(document),
         }

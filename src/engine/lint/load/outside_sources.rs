@@ -11,7 +11,7 @@ use crate::input::{
 
 /// Marks the application's files as lost if the project may have them. The written answer then does not ignore them.
 pub(super) fn verify(client: &mut LayeredClient, files: &Files) {
-    if client.lacks_application_files && may_have_module(client, &files.path(&client.file), files) {
+    if client.application.lacks_own_files && may_have_module(client, &files.path(&client.file), files) {
         for source in client.layers.iter_mut().flat_map(|layer| &mut layer.open) {
             source.is_outside &= !source.is_application_files;
         }
@@ -20,7 +20,7 @@ pub(super) fn verify(client: &mut LayeredClient, files: &Files) {
 
 /// Whether the project may have the code of an application that is only known by its variables or served files.
 fn may_have_module(client: &LayeredClient, path: &Path, files: &Files) -> bool {
-    let modules = match &client.served_name {
+    let modules = match &client.application.served_name {
         Some(name) => modules_named_in_text_or_path(name, &path.with_file_name(name), files),
         None => project_modules(path.parent().unwrap_or(path), files),
     };

@@ -30,7 +30,7 @@ impl Overridden {
         // A library's client runs in each service that calls its factory.
         #[cfg(feature = "tree-sitter")]
         if let Some(client) = part.client()
-            && client.call.is_some()
+            && client.code.call.is_some()
             && file.task.applied.project.has_requirements()
         {
             let callers = crate::input::code::factory_callers(client, files);
@@ -40,7 +40,7 @@ impl Overridden {
         }
 
         let is_in_chart = || charts_around(&path, files).next().is_some();
-        let has_only_variables = part.client().is_some_and(|client| client.lacks_application_files);
+        let has_only_variables = part.client().is_some_and(|client| client.application.lacks_own_files);
         let is_gap = part.client().is_none() && (!file.has_clients() || !file.document.parts().is_empty());
         let is_unclaimed_gap = is_gap && !file.is_claimed;
         if identity.is_service_named

@@ -157,7 +157,7 @@ impl<'a> ClientIndex<'a> {
         let own_listeners = Listener::AllIn(source.clone());
         let is_declared = |id: &ClientId| {
             let part = id.document(&self.inventory.files);
-            let mut listeners = part.client().into_iter().flat_map(|client| &client.listeners);
+            let mut listeners = part.client().into_iter().flat_map(|client| &client.code.listeners);
             part.source().name() == source.name()
                 || listeners.any(|listener| own_listeners.includes(listener.name()))
         };

@@ -24,27 +24,27 @@ pub(crate) fn find_real_clients(
     is_listed: impl Fn(ClientId) -> bool,
 ) -> Vec<(ClientId, ClientId)> {
     let in_code = layered_clients(files)
-        .filter(|(id, client)| client.call.is_some() && client.inference.is_none() && is_listed(*id));
+        .filter(|(id, client)| client.code.call.is_some() && client.inference.is_none() && is_listed(*id));
     let in_code: Vec<_> =
         in_code.map(|(id, client)| (id, client, service_of(&cache.path(&client.file), cache))).collect();
 
     let real_client_of = |id: ClientId, stand_in: &LayeredClient| {
         let part = files[id.file].client(id);
         // A section without a delivery setting adds nothing to the answers of the code that reads it.
-        let is_section = stand_in.call.is_none()
-            && !stand_in.lacks_application_files
+        let is_section = stand_in.code.call.is_none()
+            && !stand_in.application.lacks_own_files
             && (stand_in.inference.is_some() || part.document.source_kind(None) == Some("hocon"))
             && stand_in
                 .settings()
                 .all(|setting| setting.location().is_none() || guarantee_key(&setting.key).is_none());
-        if !is_section && stand_in.replaced_by.is_none() {
+        if !is_section && stand_in.code.replaced_by.is_none() {
             return None;
         }
 
         let mut peers = in_code
             .iter()
             .filter(|(_, code, _)| code.role.is_some_and(|role| part.classification.roles().contains(&role)));
-        let (real, ..) = peers.find(|(_, code, service)| match &stand_in.replaced_by {
+        let (real, ..) = peers.find(|(_, code, service)| match &stand_in.code.replaced_by {
             Some(file) => {
                 file.name() == code.file.name()
                     && stand_in.caveats.is_empty()

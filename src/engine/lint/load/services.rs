@@ -120,7 +120,7 @@ fn in_rendered_environments<'a>(
 /// The same call can have different numbers in different environments. The number is therefore replaced with 0,
 /// unless some environment calls the construction more than once.
 fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
-    let number_of = |client: &Located<'_>| Some(client.part.client()?.call.as_ref()?.number);
+    let number_of = |client: &Located<'_>| Some(client.part.client()?.code.call.as_ref()?.number);
     let mut first_numbers = HashMap::new();
     let mut repeated = HashSet::new();
     for client @ Located { part, identity, .. } in clients {
@@ -168,7 +168,7 @@ fn first_span(part: &Document) -> Option<Span> {
 }
 
 fn active_profiles(part: &Document) -> &[String] {
-    part.client().map_or(&[], |client| &client.profiles.active)
+    part.client().map_or(&[], |client| &client.application.profiles.active)
 }
 
 /// Finds the service, name and environments of the client at `span`.
@@ -200,10 +200,10 @@ fn locate(
         [only] if !part.is_part() && !is_in_code => Some(only),
         _ => None,
     };
-    let deployed = client.and_then(|client| client.deployed_module.clone()).or_else(|| named.cloned());
+    let deployed = client.and_then(|client| client.deployment.module.clone()).or_else(|| named.cloned());
     // If a workload is a service of its own, its container names stay in the names of its clients.
     let container = client
-        .and_then(|client| client.environment.as_ref())
+        .and_then(|client| client.deployment.workload.as_ref())
         .filter(|workload| deployed.is_some() || matches!(workload, Workload::Compose { .. }));
     let environments = match container {
         Some(container) if deployed.is_some() => vec![container.environment_name()],
@@ -221,7 +221,7 @@ fn locate(
     // Name the client. A framework's client has the same name whether it is listed at a property or at the main class.
     let mut name = client.and_then(|client| client_name(client, container));
     let is_from_code =
-        is_in_code && client.is_none_or(|client| client.role.is_some() || client.call.is_some());
+        is_in_code && client.is_none_or(|client| client.role.is_some() || client.code.call.is_some());
     if (is_from_code || active_profiles(part).is_empty()) && (module.is_some() || configured.is_some()) {
         name = Some(with_file_name(name, &path, module.as_deref()));
     }
@@ -269,7 +269,7 @@ fn locate(
         endpoint: client.and_then(LayeredClient::endpoint),
         numbers: Vec::new(),
         environments,
-        container: client.and_then(|client| client.container.clone()),
+        container: client.and_then(|client| client.deployment.container.clone()),
         runs_in: if is_in_code { containers_running(&path, files) } else { Arc::default() },
         rendered: None,
     }
@@ -292,14 +292,16 @@ fn declared_identity(part: &Document, declared: &DeclaredClient) -> ClientIdenti
 fn client_name(client: &LayeredClient, container: Option<&Workload>) -> Option<String> {
     let name = client.name.as_deref();
     let name = name.and_then(|name| container.map_or(Some(name), |container| container.own_name(name)));
-    let segments = name.map(str::to_owned).into_iter().chain(client.variable.clone());
+    let segments = name.map(str::to_owned).into_iter().chain(client.code.variable.clone());
     segments.reduce(|function, variable| format!("{function}.{variable}"))
 }
 
 /// Returns the profiles under which a client exists, as the names of its environments.
 fn profile_environments(part: &Document) -> Vec<String> {
-    let conditional =
-        part.client().map(|client| &client.profiles.with_client[..]).filter(|names| !names.is_empty());
+    let conditional = part
+        .client()
+        .map(|client| &client.application.profiles.with_client[..])
+        .filter(|names| !names.is_empty());
     match conditional.unwrap_or(active_profiles(part)) {
         [] => vec![part.profile(None).unwrap_or("default").into()],
         profiles => profiles.to_vec(),
@@ -313,8 +315,10 @@ pub(crate) fn describe_served<'a>(
 ) -> Option<String> {
     let names: BTreeSet<_> = clients
         .filter_map(Document::client)
-        .filter(|client| client.shared_files.iter().any(|shared| shared.name() == file.source().name()))
-        .filter_map(|client| client.served_name.as_ref())
+        .filter(|client| {
+            client.application.shared_files.iter().any(|shared| shared.name() == file.source().name())
+        })
+        .filter_map(|client| client.application.served_name.as_ref())
         .collect();
     let others = if names.len() > 1 { format!(" and {} more", names.len() - 1) } else { String::new() };
     Some(format!("service {}{others}", names.first()?))
@@ -323,8 +327,10 @@ pub(crate) fn describe_served<'a>(
 /// Returns the application in a config repository that a part belongs to, and the repository's directory.
 fn served_service(part: &Document, path: &Path, files: &Files) -> Option<(String, PathBuf)> {
     let repository = config_repository_of(path, files)?;
-    let name =
-        part.client().and_then(|client| client.served_name.as_ref()).or_else(|| repository.owner(path))?;
+    let name = part
+        .client()
+        .and_then(|client| client.application.served_name.as_ref())
+        .or_else(|| repository.owner(path))?;
     Some((name.clone(), repository.directory.clone()))
 }
 

@@ -28,7 +28,7 @@ pub(super) fn merge_deployed_defaults(by_file: Vec<Vec<Finding>>, files: &[Loade
 
     let (deployed, mut merged): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|finding| {
         key(finding).is_some()
-            && part(finding).client().is_some_and(|client| client.deployed_module.is_some())
+            && part(finding).client().is_some_and(|client| client.deployment.module.is_some())
     });
     let positions: HashMap<_, _> =
         merged.iter().enumerate().filter_map(|(index, finding)| Some((key(finding)?, index))).collect();

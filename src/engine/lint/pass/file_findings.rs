@@ -211,7 +211,7 @@ fn patch_digests(finding: &Finding, files: &[LoadedFile], patch_gaps: &[Gap]) ->
             finding
                 .client_ids()
                 .filter_map(|id| id.document(files).client())
-                .flat_map(|client| &client.patch_digests),
+                .flat_map(|client| &client.deployment.patch_digests),
         );
     }
     if finding.keys.is_empty() {

@@ -99,7 +99,7 @@ impl<'a> Assumptions<'a> {
         files.iter().flat_map(LoadedFile::parts).any(|part| {
             part.client().is_some_and(|client| {
                 client.metadata.reader == Some(ClientKind::Consumer)
-                    && client.deployed_module.as_ref().is_some_and(|module| path.starts_with(module))
+                    && client.deployment.module.as_ref().is_some_and(|module| path.starts_with(module))
                     && (client.may_override(key)
                         || part.last(key).is_some_and(|entry| Some(entry.marked_value()) != value))
             })

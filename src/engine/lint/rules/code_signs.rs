@@ -18,7 +18,7 @@ pub(crate) fn sends_in_transactions(producer: &Document, files: &Files) -> bool 
         return words.into_iter().any(|word| module_has_code(producer, word, word, files));
     }
 
-    let construction = producer.client().filter(|client| client.call.is_some());
+    let construction = producer.client().filter(|client| client.code.call.is_some());
     construction.is_some_and(|client| has_outside_comments(&client.file, &["initTransactions"]))
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn starts_by_itself(client: &Document, files: &Files) -> bool {
         [("SpringBootApplication", "SpringBootApplication"), ("main", " main(")];
 
     let Some(layered) = client.client() else { return false };
-    if layered.environment.is_some() || !client.identity().runs_in.is_empty() {
+    if layered.deployment.workload.is_some() || !client.identity().runs_in.is_empty() {
         return true;
     }
     // Quarkus generates the main class of an application.

@@ -115,7 +115,7 @@ fn running_profiles_of<'a>(
 ) -> Option<Vec<&'a Deployed<'a>>> {
     // Every workload loads the settings without a profile.
     if let Some(label) = part.profile(None) {
-        let active = part.client()?.profiles.active.iter().map(String::as_str);
+        let active = part.client()?.application.profiles.active.iter().map(String::as_str);
         let mut names: Vec<_> = label.split(',').chain(active).collect();
         names.retain(|name| !Stage::preferring_production(name).is_early());
 
@@ -134,7 +134,7 @@ impl<'a> ClientsInContainers<'a> {
     fn copies_of(&self, client: &LayeredClient, inventory: &'a Inventory) -> Vec<Deployed<'a>> {
         let cache = &inventory.cache;
         let Some(module) =
-            client.deployed_module.clone().or_else(|| configured_module(&cache.path(&client.file), cache))
+            client.deployment.module.clone().or_else(|| configured_module(&cache.path(&client.file), cache))
         else {
             return Vec::new();
         };
@@ -147,8 +147,8 @@ impl<'a> ClientsInContainers<'a> {
 fn index_by_module(Inventory { files, .. }: &Inventory) -> HashMap<&Path, Vec<Deployed<'_>>> {
     let mut by_module = HashMap::<_, Vec<_>>::new();
     for (id, client) in layered_clients(files) {
-        if let Some(module) = client.deployed_module.as_deref()
-            && let Some(container) = &client.container
+        if let Some(module) = client.deployment.module.as_deref()
+            && let Some(container) = &client.deployment.container
         {
             let part = id.document(files);
             by_module.entry(module).or_default().push(Deployed { part, client, container });
@@ -163,7 +163,7 @@ pub(super) fn is_same_client(client: &LayeredClient, other: &LayeredClient) -> b
 }
 
 const fn runs_in_workload(client: &LayeredClient) -> bool {
-    matches!(client.environment, Some(Workload::Kubernetes { .. }))
+    matches!(client.deployment.workload, Some(Workload::Kubernetes { .. }))
 }
 
 /// Whether a container is in a manifest whose path names no stage before production. Compose files are for laptops too.
@@ -183,7 +183,7 @@ impl Deployed<'_> {
 
     fn profiles(&self) -> impl Iterator<Item = &str> {
         let label = self.part.profile(None).into_iter().flat_map(|names| names.split(','));
-        label.chain(self.client.profiles.active.iter().map(String::as_str))
+        label.chain(self.client.application.profiles.active.iter().map(String::as_str))
     }
 
     fn has_early_profiles(&self) -> bool {

@@ -133,7 +133,8 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
         inventory.files.iter().filter(|file| file.interest != Interest::Excluded && !is_test(file, context))
     {
         for (part, service) in clients(file) {
-            let mentioned = part.client().into_iter().flat_map(|client| client.profiles.mentioned());
+            let mentioned =
+                part.client().into_iter().flat_map(|client| client.application.profiles.mentioned());
             let identities = file.unread_clients.get().into_iter().flatten().map(|(_, identity)| identity);
             let rendered =
                 identities.chain([part.identity()]).filter_map(|identity| identity.rendered.as_ref());

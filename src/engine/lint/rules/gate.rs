@@ -245,7 +245,7 @@ pub(super) fn selecting_paths(
     }
 
     let Some(client) = part.client() else { return paths };
-    paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
+    paths.extend(client.deployment.module.iter().map(|module| module.join(MAIN_RESOURCES)));
     paths.extend(
         client
             .sources()

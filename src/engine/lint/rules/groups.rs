@@ -144,7 +144,7 @@ fn multi_file_applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<Cli
     let mut members = Vec::new();
     for (file, loaded) in checked_files(files) {
         for (part, document) in loaded.parts().iter().enumerate() {
-            if let Some(name) = document.client().and_then(|client| client.application.as_deref()) {
+            if let Some(name) = document.client().and_then(|client| client.application.id.as_deref()) {
                 members.push(((name, document.profile(None)), ClientId { file, part }));
             }
         }

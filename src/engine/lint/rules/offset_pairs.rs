@@ -61,13 +61,14 @@ impl<'a> ServiceClients<'a> {
 
         // Every client has a link to each call in its module, so the calls of other producers are ruled out first.
         let other_producers = peers.iter().filter(|peer| peer.role == Role::Producer && peer.id != id);
-        let links =
-            other_producers.filter_map(|peer| peer.document.client()).flat_map(|client| &client.offset_links);
+        let links = other_producers
+            .filter_map(|peer| peer.document.client())
+            .flat_map(|client| &client.commits.offset_links);
         let taken: Vec<_> = links.filter(|link| link.is_certain).map(|link| &link.route).collect();
 
         let mut pairing = Pairing::Nearby;
         let mut paired = Vec::new();
-        for link in producer.client().into_iter().flat_map(|client| &client.offset_links) {
+        for link in producer.client().into_iter().flat_map(|client| &client.commits.offset_links) {
             if !link.is_certain && taken.contains(&&link.route) {
                 continue;
             }
@@ -95,7 +96,7 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
     let mut certain = Vec::new();
     let mut possible = Vec::new();
     for peer in peers.iter().filter(|peer| peer.role == role) {
-        let mut links = peer.document.client().into_iter().flat_map(|client| &client.offset_links);
+        let mut links = peer.document.client().into_iter().flat_map(|client| &client.commits.offset_links);
         match links.find(|link| link.route == *route) {
             Some(link) if link.is_certain => certain.push(peer.id),
             Some(_) if role == Role::Consumer || peer.document.has_transactional_id() => possible.push(peer),
@@ -113,11 +114,13 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
 
 /// Whether two clients of a service share a profile and a container. A client without either runs in all.
 fn may_run_together(client: &LayeredClient, other: &LayeredClient) -> bool {
-    let profiles = &client.profiles.active;
-    let other_profiles = &other.profiles.active;
+    let profiles = &client.application.profiles.active;
+    let other_profiles = &other.application.profiles.active;
     let shares_profile = profiles.is_empty()
         || other_profiles.is_empty()
         || profiles.iter().any(|name| other_profiles.contains(name));
     shares_profile
-        && (client.container.is_none() || other.container.is_none() || client.container == other.container)
+        && (client.deployment.container.is_none()
+            || other.deployment.container.is_none()
+            || client.deployment.container == other.deployment.container)
 }

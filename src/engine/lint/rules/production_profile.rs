@@ -40,7 +40,7 @@ pub(crate) fn downgrade_if_production_sets_key(finding: &mut Finding, part: &Doc
 
 /// Whether one of the application's profiles leaves a client with the settings of its base files.
 fn runs_under_a_profile(client: &LayeredClient) -> bool {
-    let profiles = &client.profiles;
+    let profiles = &client.application.profiles;
     let mut names = profiles.mentioned().chain(&profiles.active);
     names.any(|name| name != "default" && profiles.include(name, None, false))
 }

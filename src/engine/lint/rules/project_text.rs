@@ -93,7 +93,7 @@ fn find_key_use_in_module(directory: &Path, key: &str, files: &Files) -> Option<
 
 /// Whether every line of `source` is known to reach a client.
 fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -> bool {
-    let in_code = client.client().filter(|layered| layered.call.is_some());
+    let in_code = client.client().filter(|layered| layered.code.call.is_some());
     let mut loaded = in_code.into_iter().flat_map(LayeredClient::whole_files);
     file.is_declared
         || file.task.applied.complete

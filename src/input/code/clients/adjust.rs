@@ -158,11 +158,11 @@ fn adjust_spring_client(
     let is_role =
         |role: &Role| client.name.is_none() && client.metadata.reader == Some(client_kind_of(*role));
     let role = [Role::Producer, Role::Consumer].into_iter().find(is_role);
-    client.serves_no_listener = role == Some(Role::Producer)
+    client.code.serves_no_listener = role == Some(Role::Producer)
         && usage.wiring.declared.uses(ClientKind::Consumer) == Some(false)
         && !usage.wiring.replaced.contains(&Role::Consumer)
         && in_code.iter().all(|other| other.is_test || other.role != Some(Role::Consumer));
-    client.is_used_to_send =
+    client.code.is_used_to_send =
         role == Some(Role::Producer) && usage.wiring.declared.uses(ClientKind::Producer) == Some(true);
 
     usage.add_written_keys(client);
@@ -191,7 +191,7 @@ fn adjust_spring_client(
         .filter(|custom| custom.role == Some(role) && !custom.is_test && custom.inference.is_none())
         .collect();
     let is_understood = !custom.is_empty() && custom.iter().all(|custom| !custom.is_open());
-    let is_passed_on = custom.iter().any(|custom| custom.uses_application);
+    let is_passed_on = custom.iter().any(|custom| custom.code.uses_application);
 
     // The properties apply wherever a deployment switches the factories off.
     let is_optional = custom.iter().all(|custom| usage.activation.can_switch(custom));
@@ -226,7 +226,7 @@ fn adjust_spring_client(
     if is_understood && (is_passed_on || !usage.uses_kafka_properties) {
         retain_settings(client, |setting| setting.key.starts_with("spring.kafka."));
     }
-    client.application = None;
+    client.application.id = None;
     client.layers.push(ClientLayer::open(CUSTOM_FACTORY));
     client.settings().next().is_some() || !client.problems.is_empty()
 }
@@ -243,7 +243,8 @@ fn adjust_boot_factory(client: &mut LayeredClient, role: Role, usage: &Framework
     }
 
     let is_adjusted = is_updated || has_unread_listeners;
-    client.replaced_by = if is_adjusted { None } else { usage.wiring.library_factories.get(&role).cloned() };
+    client.code.replaced_by =
+        if is_adjusted { None } else { usage.wiring.library_factories.get(&role).cloned() };
     if usage.wiring.contested.contains(&role) {
         client.layers.push(ClientLayer::open("another factory may replace Spring Boot's"));
     }

@@ -30,7 +30,9 @@ use crate::{
     input::{
         application::{Application, Scenario, unconfigured_clients},
         assembly::{Assembler, Assembly, Files},
-        client::{BranchVariation, ClientLayer, Inference, LayeredClient},
+        client::{
+            ApplicationFacts, BranchVariation, ClientLayer, CodeFacts, CommitFacts, Inference, LayeredClient,
+        },
         code::{
             build::ModuleListing,
             jvm::{ALPAKKA, FLINK, SPRING},
@@ -210,7 +212,7 @@ fn assemble_module(
         if !client.is_test {
             client.layers.extend(usage.external_change_reasons(code, module).map(ClientLayer::open));
         }
-        if client.uses_application {
+        if client.code.uses_application {
             usage.add_written_keys(&mut client);
         }
         references::mark_shared_settings(&mut client, code, &receivers, module);
@@ -248,7 +250,7 @@ fn assemble_module(
 
 /// Records the profiles that give a client the same settings, if its label names only the first of them.
 fn record_sharing_profiles(client: &mut LayeredClient) {
-    let profiles = &mut client.profiles;
+    let profiles = &mut client.application.profiles;
     let label = &mut client.metadata.profile;
     let sharing =
         sorted_unique(profiles.evaluated.iter().filter(|(_, gives)| *gives).map(|(name, _)| name.clone()));
@@ -256,7 +258,7 @@ fn record_sharing_profiles(client: &mut LayeredClient) {
     // The first profile stands for all that give the client the same settings.
     if profiles.with_client.is_empty()
         && label.as_ref().is_some_and(|first| first.split(',').count() < sharing.len())
-        && !client.uses_application
+        && !client.code.uses_application
     {
         if profiles.evaluated.iter().all(|(_, gives)| *gives) {
             *label = None;
@@ -307,21 +309,30 @@ fn build_client(
     let mut client = LayeredClient {
         site: Some(site.callee_span()),
         role: Some(code.target.role),
-        variable: code.variable.clone(),
-        call: Some(code.call()),
         name: Some(code.entry_point.to_string()).filter(|name| !name.is_empty()),
-        application: application_id(module, scanned, code),
+        application: ApplicationFacts {
+            id: application_id(module, scanned, code),
+            ..ApplicationFacts::default()
+        },
         is_test: scanned.file.is_test,
         depends_on: sources.chain(scenario.into_iter().flat_map(Scenario::sources)).cloned().collect(),
-        late_commit: poll_loops::late_commit(code, scanned.file)
-            .or_else(|| own_commit(code, scanned.file, module)),
-        offset_links: super::offset_calls::offset_links(code, module),
-        has_guarded_login: variations.has_guarded_login,
-        uses_application: code.uses_spring_properties(),
+        commits: CommitFacts {
+            late: poll_loops::late_commit(code, scanned.file)
+                .or_else(|| own_commit(code, scanned.file, module)),
+            offset_links: super::offset_calls::offset_links(code, module),
+            ..CommitFacts::default()
+        },
+        code: CodeFacts {
+            variable: code.variable.clone(),
+            call: Some(code.call()),
+            has_guarded_login: variations.has_guarded_login,
+            uses_application: code.uses_spring_properties(),
+            ..CodeFacts::default()
+        },
         ..LayeredClient::new(&site.source, LayerBuilder { code, documents, scenario, variations }.layers())
     };
 
-    client.depends_on.extend(client.late_commit.iter().map(|commit| commit.at.source.clone()));
+    client.depends_on.extend(client.commits.late.iter().map(|commit| commit.at.source.clone()));
     client.metadata.profile = scenario.and_then(Scenario::profile);
     client.inference = code.is_inferred().then_some(Inference::CustomMap);
 

@@ -10,11 +10,13 @@ use super::{
 };
 use crate::{
     base::placeholder,
-    input::application::{Application, ModuleEnvironment},
-    input::assembly::Files,
-    input::client::{ClientLayer, LayerValue, LayeredClient},
-    input::code::{build::ModuleListing, keys::is_delivery_key, module::Module},
-    input::container::is_address_name,
+    input::{
+        application::{Application, ModuleEnvironment},
+        assembly::Files,
+        client::{ApplicationFacts, ClientLayer, LayerValue, LayeredClient},
+        code::{build::ModuleListing, keys::is_delivery_key, module::Module},
+        container::is_address_name,
+    },
 };
 
 /// Whether the source code in a directory, or in a JVM module's `src`, mentions Kafka or includes code that does.
@@ -86,7 +88,8 @@ pub(crate) fn clients_in_environments(
                     && !base_clients.iter().chain(&changed).any(|listed| repeats(&client, listed))
                 {
                     // Its unchanged peers are left out, so the rules that compare clients would see too few.
-                    changed.push(LayeredClient { application: None, ..client });
+                    let application = ApplicationFacts { id: None, ..client.application };
+                    changed.push(LayeredClient { application, ..client });
                 }
             }
         }

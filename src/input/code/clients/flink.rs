@@ -45,8 +45,8 @@ pub(super) fn apply_connector_settings(
     module: &Module<'_>,
 ) {
     add_defaults(client);
-    client.implied_release = code.target.implied_release;
-    client.framework_commits =
+    client.code.implied_release = code.target.implied_release;
+    client.commits.by_framework =
         (code.target.role == Role::Consumer).then(|| commits_on_checkpoints(code, scanned, module));
     client.problems.extend(find_repeated_prefix(code, scanned, module));
 
@@ -55,7 +55,7 @@ pub(super) fn apply_connector_settings(
             client.gaps.push(Gap::unknown_value("the delivery guarantee").at(code.site.callee_span()));
             mark_run_time_choice(client, &file_span(guarantee));
         } else {
-            client.weaker_delivery =
+            client.commits.weaker_delivery =
                 guarantee_call(code).or_else(|| weaker_semantic_call(code)).map(file_span);
         }
         return;
@@ -70,7 +70,7 @@ pub(super) fn apply_connector_settings(
         may_skip_checkpoints: may_skip_checkpoints(scanned, module),
         is_whole_job: code.entry_point.rsplit('.').next() == Some("main"),
         topic: None,
-        job: if code.is_alternative { None } else { client.application.clone() },
+        job: if code.is_alternative { None } else { client.application.id.clone() },
     };
 
     let is_legacy = code.target.configuration == Configuration::RetainedMap;

@@ -59,14 +59,14 @@ pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClie
 
     client.metadata.holder = Some(if library == SPRING { Host::Spring } else { Host::Code }.name());
     if client.library.family() == Family::Java && !matches!(library, KAFKA | SPRING | UNKNOWN_LIBRARY) {
-        client.framework_commits.get_or_insert(FrameworkCommits::NotSeen);
+        client.commits.by_framework.get_or_insert(FrameworkCommits::NotSeen);
     }
 
     // A build may replace the placeholders in a resource.
     let loads_file = client.layers.iter().any(|layer| layer.document.is_some());
-    client.has_all_keys = library == KAFKA && !loads_file && !client.is_open();
+    client.code.has_all_keys = library == KAFKA && !loads_file && !client.is_open();
     // In a branch, a required key may be missing only because the code guards against bad input.
-    client.is_complete = client.has_all_keys && !code.is_branch;
+    client.is_complete = client.code.has_all_keys && !code.is_branch;
 
     connectors::check_connector_options(client, code);
     if library == SPRING && code.target.role == Role::Producer {

@@ -12,16 +12,20 @@ use super::{
     },
 };
 use crate::{
-    input::client::{Caveat, ClientLayer, LayerSetting, LayerValue, LayeredClient, Listener, OffsetRoute},
-    input::code::{
-        ir::{Expr, ExprKind, Function, Name, simple_name},
-        jvm::SPRING,
-        module::Module,
-        site::{CodeClient, HOLE, is_known},
-        source_file::SourceFile,
+    input::{
+        client::{
+            Caveat, ClientLayer, CodeFacts, LayerSetting, LayerValue, LayeredClient, Listener, OffsetRoute,
+        },
+        code::{
+            ir::{Expr, ExprKind, Function, Name, simple_name},
+            jvm::SPRING,
+            module::Module,
+            site::{CodeClient, HOLE, is_known},
+            source_file::SourceFile,
+        },
+        config_source::audit,
+        spring::ACK_MODE,
     },
-    input::config_source::audit,
-    input::spring::ACK_MODE,
     kafka::Role,
 };
 
@@ -202,8 +206,8 @@ impl Listeners {
     /// Returns the consumer that a direct `createConsumer` call creates. Only a listener container disables
     /// auto-commit, so that default is removed.
     fn direct_consumer(&self, mut client: LayeredClient, arguments: usize) -> LayeredClient {
-        client.offset_links.retain(|link| link.route != OffsetRoute::ListenerContainer);
-        client.replaced_by = None;
+        client.commits.offset_links.retain(|link| link.route != OffsetRoute::ListenerContainer);
+        client.code.replaced_by = None;
         client.name = client.nested_name(Some(CREATE_CONSUMER.into()));
         for layer in &mut client.layers {
             layer.settings.retain(|setting| {
@@ -220,9 +224,10 @@ impl Listeners {
 
     fn container_consumers(&self, mut factory: LayeredClient) -> Vec<LayeredClient> {
         factory
+            .commits
             .offset_links
             .retain(|link| !self.has_plain_containers || link.route != OffsetRoute::ListenerContainer);
-        factory.reads_only_external_topics = self.read_only_external_topics;
+        factory.code.reads_only_external_topics = self.read_only_external_topics;
 
         // `None` stands for the listeners that share the factory's client.
         let caveats_of = |listener: Option<&str>, factory: &LayeredClient| -> Vec<Caveat> {
@@ -257,8 +262,11 @@ impl Listeners {
         let listener_client = |Override { name, settings, .. }: &Override| {
             let mut client = LayeredClient {
                 name: factory.nested_name(Some(format!("listener {name}"))),
-                listeners: vec![Listener::Named(name.clone())],
-                replaced_by: None,
+                code: CodeFacts {
+                    listeners: vec![Listener::Named(name.clone())],
+                    replaced_by: None,
+                    ..factory.code.clone()
+                },
                 ..factory.clone()
             };
             client.layers.push(ClientLayer::new(settings.iter().cloned()));
@@ -281,7 +289,7 @@ impl Listeners {
         if self.has_other_users || !plain.is_empty() || clients.is_empty() {
             let certain =
                 plain.into_iter().filter(|(_, provider)| self.has_one_factory || provider.is_some());
-            factory.listeners = certain.map(|(listener, _)| listener.clone()).collect();
+            factory.code.listeners = certain.map(|(listener, _)| listener.clone()).collect();
             factory.caveats.extend(caveats_of(None, &factory));
             clients.insert(0, factory);
         }

@@ -32,6 +32,7 @@ pub(super) fn record_misnamed_classes(clients: &mut [LayeredClient], root: &Path
             for (_, interface, ending) in KINDS.iter().filter(|(key, ..)| setting.key.ends_with(key)) {
                 let suspects = classes.split(',').map(str::trim).filter(|class| class.ends_with(ending));
                 client
+                    .code
                     .misnamed_classes
                     .extend(suspects.filter(|class| implements(&module, class, interface)).map(String::from));
             }

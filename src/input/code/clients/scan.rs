@@ -42,7 +42,7 @@ impl ScannedFile<'_> {
     ) {
         let Some((application, scenario)) = &self.application else { return };
         let environments = application.scenarios.iter().map(|scenario| &scenario.environment);
-        client.profiles.unmentioned =
+        client.application.profiles.unmentioned =
             environments.clone().filter_map(|environment| environment.unmentioned_profile.clone()).collect();
         if *scenario > 0 && client.metadata.profile.is_some() {
             return;
@@ -65,7 +65,11 @@ impl ScannedFile<'_> {
         for (index, environment) in environments.enumerate() {
             let evaluated_as = if scenarios_with_client.contains(&index) { index } else { 0 };
             let gives = evaluated_as == *scenario;
-            client.profiles.evaluated.extend(environment.profiles.iter().map(|name| (name.clone(), gives)));
+            client
+                .application
+                .profiles
+                .evaluated
+                .extend(environment.profiles.iter().map(|name| (name.clone(), gives)));
         }
     }
 

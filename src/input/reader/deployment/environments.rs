@@ -66,11 +66,11 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
                 let mut created = application.clients();
                 // Code may give each instance a prefix of its own.
                 #[cfg(feature = "tree-sitter")]
-                if environment.container.replicas.is_some()
+                if environment.container.deployment.replicas.is_some()
                     && code::main_code_contains(module, &["ransactionIdPrefix"], files)
                 {
                     for client in &mut created {
-                        client.replicas = None;
+                        client.deployment.replicas = None;
                     }
                 }
                 environment.finish_framework_clients(&mut created);

@@ -130,13 +130,13 @@ fn as_chart_value(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory)
 /// Returns the modules whose containers mount the application file in which a manifest has the setting at `span`.
 fn overlaid_modules(file: &LoadedFile, span: Span) -> Vec<PathBuf> {
     let clients = file.parts().iter().filter_map(|part| part.client());
-    let mounted = clients.filter(|client| !client.overlaid_modules.is_empty()).filter(|client| {
+    let mounted = clients.filter(|client| !client.deployment.overlaid_modules.is_empty()).filter(|client| {
         client
             .settings()
             .filter_map(|setting| setting.location())
             .any(|at| at.entry().key_span.contains(span.start))
     });
-    mounted.flat_map(|client| client.overlaid_modules.clone()).collect()
+    mounted.flat_map(|client| client.deployment.overlaid_modules.clone()).collect()
 }
 
 /// Whether a file has settings that were not read. Without a gap, a reader has found that nothing uses the value.

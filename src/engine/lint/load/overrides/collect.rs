@@ -189,7 +189,7 @@ fn is_fixed_in_code(client: &LayeredClient) -> bool {
     let is_unknown = |setting: &LayerSetting| {
         setting.value == LayerValue::Unknown && guarantee_key(&setting.key).is_some()
     };
-    client.call.is_some()
+    client.code.call.is_some()
         && !client.is_open()
         && !client.settings().any(is_unknown)
         && client.sources().all(|source| is_source_code(source.file_name()))

@@ -60,12 +60,12 @@ pub(in super::super) fn find_named_overrides(
     let mut foreign = Vec::new();
     for (id, client) in layered_clients(files) {
         let path = cache.path(&client.file);
-        let module = client.deployed_module.clone().unwrap_or_else(|| service_of(&path, cache));
+        let module = client.deployment.module.clone().unwrap_or_else(|| service_of(&path, cache));
         let search = NameSearch { id, client, module, files, renders, cache };
         for (key, name, route) in search.names(&path) {
             search.add_lines(key, &name, &route, &mut overrides, &mut foreign);
         }
-        if !client.lacks_application_files && client.unread_sources().any(|source| source.is_outside) {
+        if !client.application.lacks_own_files && client.unread_sources().any(|source| source.is_outside) {
             search.add_imported_properties(&mut overrides);
         }
     }
@@ -94,7 +94,7 @@ impl NameSearch<'_> {
         }
 
         // A file that code loads at run time may have Kafka's own keys.
-        if self.client.call.is_some() {
+        if self.client.code.call.is_some() {
             for key in DeliveryUse::Code.keys().chain(checked) {
                 if self.client.overriding_layers(key).any(is_loaded_by_code) {
                     names.insert((key, key.into(), Route::LoadedFile));

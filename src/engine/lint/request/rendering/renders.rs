@@ -82,7 +82,7 @@ impl RenderedFile {
     /// Assigns a client to this file's environment, and removes this file's path from the client's identity.
     pub(crate) fn adopt(&self, identity: &mut ClientIdentity, part: &Document, project: &Project) {
         let name = &self.environment.name;
-        let has_workload = part.client().is_some_and(|client| client.environment.is_some());
+        let has_workload = part.client().is_some_and(|client| client.deployment.workload.is_some());
         identity.environments = vec![match part.profile(None) {
             Some(profile) if !has_workload => format!("{name} (profile {profile})"),
             _ => name.clone(),
@@ -163,7 +163,7 @@ impl Renders {
 
     /// Returns the file that a client is listed under, or that has the container in which its code runs.
     pub(crate) fn of_client(&self, part: &Document) -> Option<&RenderedFile> {
-        self.file(part).or_else(|| self.files.get(&part.client()?.container.as_ref()?.manifest))
+        self.file(part).or_else(|| self.files.get(&part.client()?.deployment.container.as_ref()?.manifest))
     }
 
     /// Returns the files that were rendered from `directory` and are visible to the file named `reader`.

@@ -178,7 +178,7 @@ impl ChannelUsage {
 
     /// Whether a client's channel may be injected as `KafkaTransactions`.
     pub(super) fn may_have_transactions(&self, client: &LayeredClient) -> bool {
-        let Some(name) = &client.channel else { return true };
+        let Some(name) = &client.application.channel else { return true };
         let mut ends = self.ends.iter().filter(|end| end.name.may_be(name)).peekable();
         self.has_unread_ends || ends.peek().is_none() || ends.any(|end| end.is_transactional != Some(false))
     }
@@ -200,7 +200,7 @@ impl ChannelUsage {
 
     /// Applies the acknowledgement strategy, the map beans and the customizers of a channel to its client.
     pub(super) fn adjust(&self, client: &mut LayeredClient) {
-        let Some(name) = client.channel.clone() else { return };
+        let Some(name) = client.application.channel.clone() else { return };
         let role = client.metadata.reader;
         let ends = self.ends.iter().filter(|end| Some(end.role) == role && end.name.may_be(&name));
         client.depends_on.extend(ends.clone().map(|end| end.name.at.source.clone()));

@@ -90,7 +90,7 @@ impl UnfilledAckParameters {
 
     /// Adds a problem for each parameter to Spring Boot's `consumer`, if all its settings were read.
     pub(in super::super) fn report(&self, consumer: &mut LayeredClient) {
-        if consumer.application == self.application && !consumer.is_open() {
+        if consumer.application.id == self.application && !consumer.is_open() {
             consumer.problems.extend(self.locations.iter().cloned().map(|Location { source, span }| {
                 Problem::new(rule_id::ACKNOWLEDGMENT_WITHOUT_MANUAL_MODE, ACK_MODE)
                     .with_location(FileSpan { source, span })

@@ -239,10 +239,11 @@ impl Activation {
             self.conditions_at(site).any(|index| self.conditions[index].holds(&environment) == Some(false))
         };
         let enabling = names(&running);
-        client.profiles.without_client = (stage_profiles().map(String::from).filter(is_other_stage))
-            .chain(names(&stopped))
-            .filter(|name| !enabling.contains(name))
-            .collect();
+        client.application.profiles.without_client =
+            (stage_profiles().map(String::from).filter(is_other_stage))
+                .chain(names(&stopped))
+                .filter(|name| !enabling.contains(name))
+                .collect();
 
         // Keep the launches that get this version of the client. A launch that has no version of its own gets
         // the first version.
@@ -252,10 +253,11 @@ impl Activation {
         });
 
         let is_known_launch = self.launches.iter().any(|launch| launch.label == client.metadata.profile);
-        client.profiles.is_switched_off = running.is_empty() && (is_known_launch || enabling.is_empty());
-        client.is_unused |= client.profiles.is_switched_off;
+        client.application.profiles.is_switched_off =
+            running.is_empty() && (is_known_launch || enabling.is_empty());
+        client.is_unused |= client.application.profiles.is_switched_off;
         if !stopped.is_empty() {
-            client.profiles.with_client = names(&running);
+            client.application.profiles.with_client = names(&running);
         }
     }
 }

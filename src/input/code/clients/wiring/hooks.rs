@@ -283,7 +283,7 @@ impl Hooks {
         let Some(role) = client.role.map(client_kind_of).or(client.metadata.reader) else { return };
         let is_from_code = client.role.is_some();
         let is_binding = !is_from_code && client.name.is_some();
-        let uses_properties = !is_from_code || client.uses_application;
+        let uses_properties = !is_from_code || client.code.uses_application;
         let has_id = client.settings().any(|setting| setting.key == TRANSACTIONAL_ID);
         // A factory derives settings from its transactional id, and the binder creates it before any customizer.
         let takes_values = !has_id && !client.is_open() && !client.is_test && role != Clients;

@@ -90,7 +90,7 @@ impl DefaultTransaction {
             .filter(|setting| setting.key == "transactional.id")
             .find_map(|setting| setting.location().filter(|at| is_transaction_prefix(&at.raw_key)));
         let Some(prefix) = prefix else { return };
-        if producer.application.as_ref() != Some(&self.application) || producer.is_open() {
+        if producer.application.id.as_ref() != Some(&self.application) || producer.is_open() {
             return;
         }
 

@@ -157,7 +157,8 @@ impl<'a> Accounting<'a> {
         let mut clients = BTreeMap::<_, Vec<_>>::new();
         for (id, client) in layered_clients(files).filter(|(_, client)| client.has_code()) {
             let service = client
-                .deployed_module
+                .deployment
+                .module
                 .clone()
                 .unwrap_or_else(|| service_of(&cache.path(&client.file), cache));
             clients.entry(service).or_default().push(id);
