@@ -23,7 +23,7 @@ use crate::{
 
 /// A problem or observation that a rule reports at one location.
 ///
-/// A finding is plain data from which every output format is rendered. It refers to files by `FileId`, so it
+/// A finding holds all of its facts, and every output format is rendered from it. It refers to files by `FileId`, so it
 /// is meaningful only together with the file list of the run that produced it. A problem that affects several
 /// clients or releases in the same way is one finding that lists them all.
 #[derive(Clone, PartialEq, Eq, Debug)]

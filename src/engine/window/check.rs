@@ -47,7 +47,7 @@ use crate::{
 const WINDOW_RULES: [FileRule; 2] =
     [FileRule::TransactionTimeoutDoesNotFit, FileRule::PauseReachesClientLimit];
 
-/// The results of the saved windows in one pass. File ids are indices into the inventory.
+/// The results of the saved windows in one pass.
 #[derive(Default)]
 pub(crate) struct WindowResults {
     pub(crate) findings: Vec<WindowFinding>,

@@ -231,7 +231,7 @@ fn defer_task_failure(finding: &mut Finding) {
 }
 
 /// Limits a finding's severity and fix according to its evidence, gives it a location, and applies severity
-/// overrides. The finding keeps those of the finding's `corrections` that change the client.
+/// overrides. It keeps only the corrections that change the client.
 fn finalize(
     finding: &mut Finding,
     input: &RuleInput<'_>,

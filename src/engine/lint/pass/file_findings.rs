@@ -1,4 +1,4 @@
-//! Turns the findings in one file into its reported and suppressed findings.
+//! Completes the merged findings in one file, and divides them into reported and suppressed ones.
 
 use std::{
     cmp::Ordering,

@@ -44,7 +44,7 @@ use crate::{
     txn_window::inputs::BROKER_MAX_KEY,
 };
 
-/// The results of all rules. The lists have one element for each loaded file, and file ids are their indices.
+/// The results of all rules. The lists have one element for each loaded file.
 pub(crate) struct Collected {
     pub(crate) findings: Vec<FileFindings>,
     pub(crate) evaluations: Vec<Evaluation>,

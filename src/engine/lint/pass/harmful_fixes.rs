@@ -24,8 +24,7 @@ use crate::{
     kafka::key,
 };
 
-/// Removes each fix that has harmful side effects, and adds the reason to the finding's help. File ids are
-/// indices into the inventory.
+/// Removes each fix that has harmful side effects, and adds the reason to the finding's help.
 pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &Inventory, here: &Path) {
     let dependents = OnceCell::new();
     let inspect = |index: usize| {
