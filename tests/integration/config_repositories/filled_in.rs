@@ -179,7 +179,7 @@ const CHART: [(&str, &str); 3] = [
 #[test]
 fn a_values_file_is_checked_with_the_templates_that_it_fills_in() {
     let project = Project::repository(&[&[RELEASE], &CHART[..]].concat());
-    assert_eq!(failing(&project, "check chart/values.yaml"), [format!("{SILENTLY_OFF} chart/values.yaml:2")]);
+    assert_eq!(failing(&project, "check chart/values.yaml"), [format!("{SILENTLY_OFF} values.yaml:2")]);
     project.write("chart/values.yaml", "kafka:\n  acks: all\n");
     project.run_line("check chart/values.yaml").assert_status(0);
     project.run_line("check chart/values.yaml --require transactional").assert_status(1);
