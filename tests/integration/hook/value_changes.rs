@@ -177,7 +177,7 @@ fn an_environment_that_loses_its_last_file_keeps_its_name() {
     let other = "b/dev/producer.properties";
     let project =
         staged(&[&files[..], &[(other, "batch.size=2\n")]].concat(), &[(own, DELETED), (other, DELETED)]);
-    assert_eq!(table(&project, ""), ["batch.size 2 → 16384 b in dev", "batch.size 1 → 16384 b in prod"]);
+    assert_eq!(table(&project, ""), ["batch.size 1 → 16384 b in prod", "batch.size 2 → 16384 b in dev"]);
 }
 
 #[test]
