@@ -189,10 +189,11 @@ fn a_written_value_becomes_unknown_below_an_override() {
     let rows = table(&staged(&files, &[("Dockerfile", image)]), "");
     assert!(rows[0].starts_with("acks all → ?"), "{rows:?}");
 
-    let edited = application.replace("all", "0");
+    let edited = application.replace("all", "1");
     let edit = [(files[2].0, edited.as_str())];
+    let image = "FROM eclipse-temurin:17\nENV SPRING_KAFKA_PRODUCER_ACKS=$ACKS\n";
     let rows = table(&staged(&[&files[..], &[("Dockerfile", image)]].concat(), &edit), "");
-    assert!(rows[0].starts_with("acks all → 0"), "{rows:?}");
+    assert!(rows[0].starts_with("acks all → 1"), "{rows:?}");
 }
 
 #[test]
