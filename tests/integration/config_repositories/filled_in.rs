@@ -181,7 +181,9 @@ fn a_values_file_is_checked_with_the_templates_that_it_fills_in() {
     let project = Project::repository(&[&[RELEASE], &CHART[..]].concat());
     assert_eq!(failing(&project, "check chart/values.yaml"), [format!("{SILENTLY_OFF} values.yaml:2")]);
     project.write("chart/values.yaml", "kafka:\n  acks: all\n");
-    project.run_line("check chart/values.yaml").assert_status(0);
+    let run = project.run_line("check chart/values.yaml");
+    run.assert_status(0);
+    assert!(!run.err.contains("not a Kafka client configuration"), "{}", run.err);
     project.run_line("check chart/values.yaml --require transactional").assert_status(1);
 }
 

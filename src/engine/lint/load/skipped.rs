@@ -128,11 +128,15 @@ impl SkippedInputs {
             notices.note(&(group[0].describe() + &more));
         }
 
+        // A file without settings of its own, such as a chart's values, may still lead to clients.
+        if !nothing_checked {
+            return;
+        }
         if files_read == 1
             && let Some(note) = &self.unrelated
         {
             notices.note(note);
-        } else if nothing_checked && self.not_checked.is_empty() {
+        } else if self.not_checked.is_empty() {
             notices.note(&format!(
                 "no Kafka client configuration found ({} read); to check a file anyway, name it and pass \
                  --role",
