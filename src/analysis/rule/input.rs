@@ -46,7 +46,7 @@ pub(in crate::analysis) struct RuleInput<'a> {
     /// Whether the user specified the file's role; see [`CheckTarget`].
     pub(super) is_role_given: bool,
     pub(super) is_test: bool,
-    pub(super) stage: Stage,
+    pub(super) path_stage: Stage,
     /// The file's role, or `Shared` if it configures several clients.
     pub(super) role: Role,
     /// The settings of each role.
@@ -128,7 +128,7 @@ impl<'a> RuleInput<'a> {
             is_role_given: target.is_role_given,
             is_test: target.is_test,
             is_beside_streams: target.is_beside_streams,
-            stage: target.stage,
+            path_stage: target.path_stage,
             role,
             is_undecided: file.classification.kind == Kind::Client,
             is_role_uncertain: file.classification.is_doubtful,

@@ -47,7 +47,7 @@ pub(crate) struct CheckTarget<'a> {
     /// Whether the file's module is known to use Kafka Streams.
     pub(crate) is_beside_streams: bool,
     /// The stage that the file's path in its repository names.
-    pub(crate) stage: Stage,
+    pub(crate) path_stage: Stage,
 }
 
 impl<'a> CheckTarget<'a> {
@@ -60,7 +60,7 @@ impl<'a> CheckTarget<'a> {
             is_role_given: true,
             is_test: false,
             is_beside_streams: false,
-            stage: Stage::Unnamed,
+            path_stage: Stage::Unnamed,
         }
     }
 

@@ -1,7 +1,7 @@
 //! Decides which findings are reported, how severe they are, where they point and whether they have a fix.
 //!
 //! Rules assume that they see the whole configuration of a known client. The policy corrects for everything
-//! that makes this uncertain, and nothing else lowers a severity. A rule opts in to special treatment with
+//! that makes this uncertain. The engine lowers a finding only through a `DowngradeReason`. A rule opts in to special treatment with
 //! `policy` in its file.
 //!
 //! | evidence | findings about delivery | other findings | fixes |

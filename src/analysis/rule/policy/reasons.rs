@@ -506,7 +506,7 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
         active.chain(document.profile(None).into_iter().flat_map(|list| list.split(','))).collect();
     let has_only_early_profiles =
         !profiles.is_empty() && profiles.iter().all(|name| Stage::preferring_production(name).is_early());
-    let is_file_of_early_stage = !is_source_code(document.source().name()) && input.stage.is_early();
+    let is_file_of_early_stage = !is_source_code(document.source().name()) && input.path_stage.is_early();
     has_only_early_profiles || is_file_of_early_stage || !entries(finding, document).any(is_login)
 }
 

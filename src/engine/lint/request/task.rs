@@ -95,7 +95,7 @@ impl Task {
     }
 
     /// Returns the stage that the file's path names. Directories above its repository do not count.
-    pub(crate) fn stage(&self, working_dir: &Path) -> Stage {
+    pub(crate) fn path_stage(&self, working_dir: &Path) -> Stage {
         let path = normalize_path(self.input.path(working_dir));
         let below = path.strip_prefix(self.applied.project.root(working_dir));
         below.map_or(Stage::Unnamed, |below| Stage::preferring_production(&slash_path(below)))

@@ -213,7 +213,7 @@ impl Context {
             is_role_given: task.applied.role.is_some(),
             is_test: task.is_test(&self.here),
             is_beside_streams: task.applied.build.uses_streams,
-            stage: task.stage(&self.here),
+            path_stage: task.path_stage(&self.here),
             ..CheckTarget::new(file, releases)
         }
     }
