@@ -7,7 +7,7 @@ use std::{
 };
 
 #[cfg(feature = "tree-sitter")]
-use crate::input::document::GapKind;
+use crate::input::code::{has_placeholder_in_code, is_property_source};
 use crate::{
     base::source::file_name,
     input::{
@@ -17,9 +17,8 @@ use crate::{
         },
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient},
-        code::{has_placeholder_in_code, is_property_source},
         config_source::{is_application_file, is_yaml},
-        document::{Document, Gap, Syntax},
+        document::{Document, Gap, GapKind, Syntax},
         evidence::Weakening,
         layout::{MAIN_RESOURCES, is_properties},
     },

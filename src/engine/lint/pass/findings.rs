@@ -10,7 +10,7 @@ use super::{
     places::{anchor_requirement, move_to_override, move_to_suppressing_file, relocate},
 };
 #[cfg(feature = "tree-sitter")]
-use crate::engine::lint::request::options::Purpose;
+use crate::engine::lint::load::settings_files;
 use crate::{
     analysis::{
         finding::{ClientId, Finding, Related},
@@ -24,10 +24,9 @@ use crate::{
                 inventory::Inventory,
                 loaded::{Interest, LoadedFile},
                 rendering::locations,
-                settings_files,
             },
             parallel,
-            request::lookup::Lookup,
+            request::{lookup::Lookup, options::Purpose},
             rules::{
                 assumptions::Assumptions,
                 context::Context,
