@@ -1,17 +1,21 @@
 //! Reads the sweep interval and the maximum timeout from the broker settings.
 
 use super::{error::SizingError, participant::Participant, pipeline::LocatedPipeline, sizer::Sizer};
-use crate::analysis::rule::{BrokerFacts, Fact};
-use crate::base::version::{Version, release};
-use crate::engine::lint::Brokers;
-use crate::kafka::{BrokerSetting, Default, Role};
-use crate::model::effective::is_placeholder;
-use crate::txn_window::inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY};
-use crate::txn_window::millis::Millis;
-use crate::txn_window::note::Note;
-use crate::txn_window::request::Request;
-use crate::txn_window::sources::Origin;
-use crate::workspace::project::pipeline::Pipeline;
+use crate::{
+    analysis::rule::{BrokerFacts, Fact},
+    base::version::{Version, release},
+    engine::lint::Brokers,
+    kafka::{BrokerSetting, Default, Role},
+    model::effective::is_placeholder,
+    txn_window::{
+        inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY},
+        millis::Millis,
+        note::Note,
+        request::Request,
+        sources::Origin,
+    },
+    workspace::project::pipeline::Pipeline,
+};
 
 /// The last broker release that ignores the sweep setting and uses 60 s.
 const LAST_WITH_FIXED_SWEEP: Version = release!("0.11.0.1");
@@ -45,8 +49,10 @@ impl Sizer<'_> {
             // A whole file leaves every other setting at its default.
             if given.whole_file {
                 facts.settings.clear();
+                facts.count = None;
             }
             facts.settings.extend(given.settings.clone());
+            facts.count = given.count.or(facts.count);
             facts.version = given.version.or(facts.version);
             facts.whole_file = facts.whole_file || given.whole_file;
         }
