@@ -137,7 +137,8 @@ fn describe_clients(finding: &mut Finding, file: &LoadedFile, files: &[LoadedFil
     finding.reach = reach.in_environments(environments, &finding.keys, part);
 }
 
-/// Gives the findings that look the same one set of facts. They are one mistake, on other releases or in other roles.
+/// Makes the facts equal among findings that look the same, because they are one mistake on other releases or in other
+/// roles. The last finding's facts win, unless they are the defaults, and the clients of all are kept.
 fn share_facts(findings: &mut [Finding]) {
     let mut by_appearance = HashMap::<_, Vec<usize>>::new();
     for (index, finding) in findings.iter().enumerate() {
@@ -147,7 +148,10 @@ fn share_facts(findings: &mut [Finding]) {
     for indices in by_appearance.into_values().filter(|indices| indices.len() > 1) {
         let mut shared = findings[indices[0]].clone();
         for other in indices[1..].iter().map(|index| &findings[*index]) {
-            shared.add_clients_falling_short(other);
+            if let Some(mut shortfall) = other.shortfall.clone() {
+                shortfall.clients.extend_from_slice(shared.clients_falling_short());
+                shared.shortfall = Some(shortfall);
+            }
             if let Some((subject, other)) = shared.subject.as_mut().zip(other.subject.as_ref()) {
                 subject.clients.extend_from_slice(&other.clients);
             }
