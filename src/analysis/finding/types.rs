@@ -219,7 +219,7 @@ impl Finding {
         self.corrections.iter().find_map(Correction::new_group)
     }
 
-    /// Returns the rule, the place and the message. A reader cannot tell two findings apart in which these are equal.
+    /// Returns the file, the rule, the span and the message. A reader cannot tell two findings apart in which these are equal.
     pub(crate) fn appearance(&self) -> Appearance {
         (self.file, self.rule, self.span, self.message.clone())
     }

@@ -1,8 +1,9 @@
 //! The results of a run that a reviewer needs besides its findings. None of them fails the run.
 
+use std::{collections::HashMap, path::PathBuf};
+
 use super::client_change::ClientChange;
 use crate::analysis::suppress::Suppressed;
-use std::{collections::HashMap, path::PathBuf};
 
 /// The exceptions of a run, and the effects of a change that are not findings.
 #[derive(Default)]

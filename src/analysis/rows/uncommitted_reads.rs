@@ -12,8 +12,7 @@ use crate::{
         engine_finding::bare_finding,
         message::Details,
         options::Options,
-        policy::{self},
-        rejects_override,
+        policy, rejects_override,
         target::CheckTarget,
     },
     base::{

@@ -13,8 +13,7 @@ use super::{
     input::RuleInput,
     native,
     options::Options,
-    pairs,
-    policy::{self},
+    pairs, policy,
     refusal::{report_refusal, reportable_refusals},
     target::{CheckTarget, File},
 };

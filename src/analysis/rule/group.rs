@@ -8,8 +8,7 @@ use super::{
     input::RuleInput,
     native,
     options::Options,
-    pairs,
-    policy::{self},
+    pairs, policy,
     steps::ClientPart,
     target::{CheckTarget, File},
 };

@@ -8,7 +8,7 @@ use super::{
     evaluate::evaluate,
     input::RuleInput,
     options::Options,
-    policy::{self},
+    policy,
 };
 use crate::{
     analysis::finding::Finding,

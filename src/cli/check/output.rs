@@ -225,7 +225,7 @@ fn verdict<'a>(args: &CheckArgs, run: &'a Run, report: &'a Report) -> RunVerdict
     };
 
     let fails_requirement =
-        |finding: &Finding| Rule::reports_requirement(finding.rule) && finding.shortfall.as_deref().is_some();
+        |finding: &Finding| Rule::reports_requirement(finding.rule) && finding.shortfall.is_some();
     let release = args.reading.release.client.as_ref().map(|spec| format!(" --client {}", shell_word(spec)));
 
     RunVerdict {

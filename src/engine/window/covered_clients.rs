@@ -22,7 +22,7 @@ pub(crate) fn covered_clients<'a>(
     producers: &'a DeployedClients,
 ) -> Vec<&'a DeployedClient> {
     let mut candidates = candidates(located, producers);
-    if let Some(id) = &located.client_id {
+    if let Some(id) = &located.pipeline.id {
         // A file and its only loader are one writer, so it is sized once, where its timeout is set.
         let loader = only_loader(located, &candidates);
         if loader.iter().any(|branch| sets_timeout_in_code(branch.document())) {
@@ -61,7 +61,7 @@ pub(super) fn file_and_only_loader<'a>(
     located: &LocatedPipeline,
     producers: &'a DeployedClients,
 ) -> Vec<&'a DeployedClient> {
-    let Some(id) = &located.client_id else { return Vec::new() };
+    let Some(id) = &located.pipeline.id else { return Vec::new() };
     let candidates = candidates(located, producers);
 
     let mut both = only_loader(located, &candidates);
@@ -74,7 +74,7 @@ pub(super) fn file_and_only_loader<'a>(
 /// Returns the branches of the only writer in code that loads the file which the pipeline's `id` names. It is empty if there
 /// are several, or if another saved window names that writer.
 fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient]) -> Vec<&'a DeployedClient> {
-    let Some(id) = &located.client_id else { return Vec::new() };
+    let Some(id) = &located.pipeline.id else { return Vec::new() };
     let Some(file) = candidates.iter().find(|client| has_id(client, id)) else { return Vec::new() };
 
     let mut loaders = candidates.to_vec();

@@ -26,8 +26,6 @@ pub(crate) struct LocatedPipeline {
     pub(crate) pipeline: Pipeline,
     /// The name in `ackward.toml`.
     pub(crate) name: String,
-    /// The id of the only client that the inputs apply to.
-    pub(crate) client_id: Option<String>,
     /// The clients that the saved windows of the same `ackward.toml` name.
     pub(super) named_clients: Arc<NamedClients>,
     /// Whether the pipeline also has a framework, which this writer may only feed. It is then not presumed to use
@@ -66,7 +64,6 @@ impl LocatedPipeline {
             directory: layer.folder.clone(),
             pipeline: pipeline.value.clone(),
             name: pipeline.value.name.clone(),
-            client_id: pipeline.value.id.clone(),
             may_only_feed: false,
         })
     }

@@ -235,7 +235,7 @@ impl SavedWindow {
         }
 
         let mut clients = covered_clients(located, producers);
-        if let Some(id) = &located.client_id {
+        if let Some(id) = &located.pipeline.id {
             let mut candidates = candidates(located, producers);
             // `--profile` leaves out the clients of other profiles.
             if !candidates.iter().any(|client| has_id(client, id)) && sizer.lookup.profiles.is_none() {
@@ -278,7 +278,7 @@ impl SavedWindow {
         };
 
         let mut queries = sizer.queries_by_release(&self.located, participants, listed.releases, client)?;
-        let is_chosen = self.located.client_id.is_some();
+        let is_chosen = self.located.pipeline.id.is_some();
         let only_refers = client
             .is_some_and(|client| client.reads(&self.writer) && is_referrer(client, &self.writer, loaded));
         for query in &mut queries {

@@ -37,7 +37,7 @@ impl Query {
 
     /// Whether a plain file stands for all writers that load it. It does unless an `id` or the dialogue chose one.
     fn covers_all_loaders(&self) -> bool {
-        !self.is_one_of_several && self.pipeline.as_ref().is_none_or(|located| located.client_id.is_none())
+        !self.is_one_of_several && self.pipeline.as_ref().is_none_or(|located| located.pipeline.id.is_none())
     }
 
     /// Whether a client is a consumer whose offsets the transactions commit.

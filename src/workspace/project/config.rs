@@ -1,5 +1,7 @@
 //! Parses `ackward.toml`, keeping the source span of each value.
 
+use std::{collections::BTreeMap, path::PathBuf};
+
 use schemars::{JsonSchema, Schema};
 use serde::{
     Deserialize,
@@ -14,7 +16,6 @@ use super::{
     spanned::Spanned,
 };
 use crate::{analysis::finding::Severity, base::source::Source, kafka::Role};
-use std::{collections::BTreeMap, path::PathBuf};
 
 /// The file name of a project's configuration.
 pub const FILE_NAME: &str = "ackward.toml";

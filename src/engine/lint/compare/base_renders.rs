@@ -1,5 +1,11 @@
 //! Finds the charts and overlays whose guarantees cannot be compared, because they do not render at the base revision.
 
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
 use super::base_pass::{BasePass, History};
 use crate::{
     analysis::{
@@ -29,11 +35,6 @@ use crate::{
         document::{Gap, GapKind},
         overlays::{chart_copies, downloads_for},
     },
-};
-use std::{
-    collections::{BTreeMap, HashSet},
-    path::{Path, PathBuf},
-    sync::Arc,
 };
 
 /// The charts and overlays that do not render at the base revision.

@@ -196,7 +196,7 @@ impl<'a> LossReport<'a> {
                 && finding.keys.iter().any(|name| squash(name).ends_with(&squash(key.name())))
         });
         about_key
-            .min_by_key(|finding| (finding.shortfall.as_deref().is_none(), finding.rule))
+            .min_by_key(|finding| (finding.shortfall.is_none(), finding.rule))
             .map(|finding| (finding.file, finding.span))
     }
 

@@ -163,8 +163,7 @@ impl Splits {
     /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
     /// A requirement still applies to such a copy, and so do the rules for other mistakes.
     pub(super) fn excuse_early_copies(&self, report: &mut Report) {
-        for index in 0..report.findings.len() {
-            let finding = &mut report.findings[index];
+        for finding in &mut report.findings {
             if finding.outcome != Outcome::WeakerGuarantee {
                 continue;
             }
@@ -172,8 +171,7 @@ impl Splits {
             let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
             if !is_required && self.may_be_weaker(report.files[finding.file].source().name()) {
                 finding.severity = Severity::Info;
-                report.findings[index]
-                    .add_note("this is only an info because the copy is for a stage before production");
+                finding.add_note("this is only an info because the copy is for a stage before production");
             }
         }
     }

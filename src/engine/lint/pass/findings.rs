@@ -295,7 +295,7 @@ fn move_to_their_files(mut findings: Vec<Finding>, inventory: &Inventory) -> Vec
     findings
 }
 
-/// Merges the findings in each loaded file into its reported and suppressed findings, in parallel.
+/// Merges equal findings, and applies each file's comments and settings to them, in parallel.
 fn merge_by_file(
     mut findings: Vec<Finding>,
     inventory: &Inventory,

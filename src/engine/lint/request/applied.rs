@@ -1,5 +1,11 @@
 //! The settings that apply to a file, and the releases that its clients are checked against.
 
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
 use super::{patches::Patches, release_spec::ReleaseSpec};
 use crate::{
     analysis::{finding::Severity, rule::ReleaseCertainty},
@@ -9,11 +15,6 @@ use crate::{
     input::document::{ClientKind, Document},
     kafka::Role,
     workspace::project::{Project, Selection, SettingSource, Settings},
-};
-use std::{
-    collections::BTreeSet,
-    path::{Path, PathBuf},
-    sync::Arc,
 };
 
 /// The facts from a file's build that change how the rules treat the file.

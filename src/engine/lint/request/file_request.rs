@@ -149,9 +149,9 @@ impl FileRequest {
     pub(crate) fn reject_empty_input(&self) -> Result<(), Error> {
         for input in &self.inputs {
             let files::InputSource::Given(bytes) = &input.place else { continue };
-            let gate = self.lookup.options();
+            let options = self.lookup.options();
             let project = self.lookup.project_of(input)?;
-            let has_gate = gate.required.is_some()
+            let has_gate = options.required.is_some()
                 || self.lookup.fails_on_unchecked(&project)
                 || !project.requirements(Path::new(&input.shown)).is_empty();
             let text = crate::base::source::decode(bytes);

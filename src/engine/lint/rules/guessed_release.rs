@@ -151,7 +151,7 @@ struct OtherProblems {
     all: Vec<Finding>,
     /// The indices of the problems at each span, including those for which it is a related location.
     by_span: HashMap<Option<Span>, Vec<usize>>,
-    /// The releases on which each client fails to start, by its index and role.
+    /// The releases on which each client fails to start, by its id and role.
     failing: HashMap<(ClientId, Role), VersionSet>,
 }
 

@@ -187,7 +187,7 @@ impl Sizing {
             !query.is_one_of_several
                 && located.pipeline.transaction.is_none()
                 && located.pipeline.writers().map(|(_, path)| located.absolute(path)).eq([file.clone()])
-                && (located.client_id.is_none() || located.client_id == query.client_id())
+                && (located.pipeline.id.is_none() || located.pipeline.id == query.client_id())
                 && name.is_none_or(|name| name == located.name)
                 && planned.iter().all(|target| target.edit.name != located.name)
         };
