@@ -5,6 +5,7 @@
 /// It is either outside the repository, as Vault is, or something in the repository that the analysis lost. The
 /// written answer for a guarantee ignores only the first kind, so a plain reason converts to the second.
 #[derive(Clone, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct UnreadSource {
     /// The reason is printed, so it must not quote values.
     pub(crate) reason: String,

@@ -111,7 +111,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
         let elsewhere = || {
             let clients = is_of_stopped_clients(shortfall).then(|| finding.reach.declared())?;
             // `None` sorts first, so each client must have its failure reported.
-            clients.into_iter().map(|client| stopped_by.get(client).copied()).min()?
+            clients.iter().map(|client| stopped_by.get(client).copied()).min()?
         };
         if let Some(at) =
             in_file.find(|at| follows_from(findings[*at], finding, shortfall)).or_else(elsewhere)

@@ -24,6 +24,7 @@ pub const FILE_NAME: &str = "ackward.toml";
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 #[schemars(title = "ackward.toml")]
+#[expect(clippy::struct_field_names, reason = "`config-server` is a key of the file")]
 pub struct Config {
     /// The required ackward version, in Cargo's syntax: `">=0.1, <0.3"`.
     pub required_version: Option<Spanned<String>>,

@@ -177,7 +177,7 @@ pub(crate) fn verify_pipeline_files(request: &FileRequest) -> Result<(), Error> 
         // A file that is extended from another directory may describe files that this checkout never has.
         let layers = project.layers.iter().filter(|layer| layer.folder == *directory);
         for layer in layers.filter(|layer| seen_layers.insert(Arc::clone(&layer.shown))) {
-            for declared in layer.config.pipelines.iter() {
+            for declared in &layer.config.pipelines {
                 let pipeline = &declared.value;
                 let Some(cause) = MissingFile::error(pipeline, &pipeline.name, directory, lookup) else {
                     continue;

@@ -1,12 +1,14 @@
 //! The facts of a run that the command prints besides the findings.
 
+#[cfg(feature = "system")]
+use crate::engine::lint::request::applied::ReleaseProblem;
 use crate::{
     analysis::{
         report::{BaselineStep, NotChecked, Review},
         rows::ListedClient,
     },
     base::version::VersionSet,
-    engine::lint::{boundary::ReadersAtRisk, request::applied::ReleaseProblem},
+    engine::lint::boundary::ReadersAtRisk,
     kafka::Role,
 };
 
@@ -23,6 +25,7 @@ pub(crate) struct RunDetails {
     /// The releases that were assumed for any checked file.
     pub(crate) assumed: VersionSet,
     /// A file with the reason why its release was assumed, if users need that reason.
+    #[cfg(feature = "system")]
     pub(crate) release_problem: Option<ReleaseProblem>,
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.

@@ -99,8 +99,8 @@ impl Compliance {
         for suppressed in
             report.suppressed.iter().filter(|suppressed| suppressed.by == SuppressedBy::Baseline)
         {
-            for key in suppressed.finding.clients_falling_short().iter().cloned() {
-                if let Some(standing) = clients.get_mut(&key)
+            for key in suppressed.finding.clients_falling_short() {
+                if let Some(standing) = clients.get_mut(key)
                     && standing.status == PolicyStatus::Excepted
                 {
                     standing.status = PolicyStatus::InBaseline;
