@@ -149,3 +149,15 @@ fn a_huge_change_fits_in_a_comment_with_its_error_first() {
     assert!(text.len() < 65_536 && text.contains("200 new exceptions") && !text.contains("\\`"), "{text}");
     assert!(text.contains("---|\n| ledger<br>`z/application.yml:2` | error |"), "{text}");
 }
+
+#[test]
+fn a_comparison_shows_the_selector_that_selects_nothing() {
+    let policy = "[[require]]\npaths = ['nope/**']\nguarantees = ['ordered']\n";
+    let [before, after] = ["fail-on = 'never'\n", ""].map(|line| format!("client = '3.9.1'\n{line}{policy}"));
+    let project = super::staged(
+        &[("ackward.toml", &before), ("producer.properties", "acks=all\n")],
+        &[("ackward.toml", &after)],
+    );
+    let out = project.run_line(super::HOOK).out;
+    assert!(out.contains("paths = ['nope/**']"), "{out}");
+}
