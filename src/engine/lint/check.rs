@@ -95,19 +95,8 @@ impl Check {
     ///
     /// Fixes and baselines are written only if the file system is on the disk. `diff_base` runs git on the disk.
     pub fn run_in(&self, file_system: Arc<dyn FileSystem>, notices: &mut dyn Notices) -> Result<Run, Error> {
-        let mut request = FileRequest::new(file_system, &self.scope, notices)?;
-        request.lookup = request.lookup.with_options(self.complete_options(RunOptions::default()));
+        let request = FileRequest::new(file_system, &self.scope, notices)?;
         self.run_request(request, notices)
-    }
-
-    /// Returns `options` with those that follow from the check's own.
-    pub(super) fn complete_options(&self, options: RunOptions) -> RunOptions {
-        // A comparison pairs the clients of two revisions, so the pass must list them.
-        #[cfg(feature = "system")]
-        let has_base = self.diff_base.is_some();
-        #[cfg(not(feature = "system"))]
-        let has_base = false;
-        RunOptions { has_base, lists_clients: options.lists_clients || has_base, ..options }
     }
 
     #[cfg(not(feature = "system"))]

@@ -1,6 +1,6 @@
 //! Drives a run of `check`: runs the rules, edits the files, drops the existing findings and builds the result.
 //!
-//! The command line, the language server and the library all reach `Check::run_request`. A build without the `system`
+//! The command line, the language server and the library all reach `Check::run_all_steps`. A build without the `system`
 //! feature has no git and writes no files, so it uses the shorter `run_request` in `check.rs`.
 
 use std::{collections::HashSet, sync::Arc};
@@ -51,15 +51,27 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Result<Run, Error> {
         let request = self.find_files(options, notices)?;
-        self.run_request(request, notices)
+        self.run_all_steps(request, notices)
     }
 
-    /// Turns the requested files into the result of the run.
     pub(super) fn run_request(
         &self,
         mut request: FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<Run, Error> {
+        request.lookup = request.lookup.with_options(self.complete_options(RunOptions::default()));
+        self.run_all_steps(request, notices)
+    }
+
+    /// Returns `options` with those that follow from the check's own.
+    fn complete_options(&self, options: RunOptions) -> RunOptions {
+        // A comparison pairs the clients of two revisions, so the pass must list them.
+        let has_base = self.diff_base.is_some();
+        RunOptions { has_base, lists_clients: options.lists_clients || has_base, ..options }
+    }
+
+    /// Turns the requested files into the result of the run.
+    fn run_all_steps(&self, mut request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
         // Load the files and run the rules.
         let (mut pass, context) = self.first_pass(&request, notices)?;
 
