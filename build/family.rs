@@ -145,7 +145,7 @@ impl Tables {
             let is_common = row.client == "*";
             let (kind, validator) = type_and_validator(name, row);
             self.definitions.push(format!(
-                "Definition {{ key: {key}, client: Client::{}, releases: {}, kind: Type::{kind}, default: \
+                "Definition {{ key: {key}, client: ClientType::{}, releases: {}, kind: Type::{kind}, default: \
                  Default::{}, validator: Validator::{validator}, importance: Importance::{}, internal: {} }}",
                 capitalize(if is_common { CLIENTS[0] } else { &row.client }),
                 row.releases,

@@ -152,7 +152,7 @@ pub(crate) fn generate_tables(releases: &Releases, directory: &Path) -> String {
         push_line(
             o,
             &format!(
-                "    Definition {{ key: KeyId({}), client: Client::{}, releases: \
+                "    Definition {{ key: KeyId({}), client: ClientType::{}, releases: \
                  VersionSet::from_bits({:#x}), {} }},",
                 id_of[definition.name.as_str()],
                 capitalize(CLIENTS[definition.client]),

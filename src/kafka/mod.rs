@@ -40,7 +40,7 @@ use crate::base::version::{Version, VersionSet};
 
 #[allow(missing_docs, clippy::unreadable_literal)]
 mod tables {
-    use super::{BrokerSetting, Client, Default, Definition, Importance, KeyId, Layout, Type, Validator};
+    use super::{BrokerSetting, ClientType, Default, Definition, Importance, KeyId, Layout, Type, Validator};
     use crate::base::version::VersionSet;
     include!(concat!(env!("OUT_DIR"), "/kafka_tables.rs"));
 }
@@ -54,7 +54,7 @@ pub(crate) const SASL_MECHANISMS: &[&str] =
 /// A kind of client that has its own `ConfigDef`. A share consumer uses the consumer's.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-pub enum Client {
+pub enum ClientType {
     /// A producer, configured by `ProducerConfig`.
     Producer,
     /// A consumer, configured by `ConsumerConfig`.
@@ -63,7 +63,7 @@ pub enum Client {
     Admin,
 }
 
-impl Client {
+impl ClientType {
     /// Every kind of client.
     pub const ALL: [Self; 3] = [Self::Producer, Self::Consumer, Self::Admin];
 
@@ -90,22 +90,22 @@ impl Client {
 impl Role {
     /// Returns the client whose `ConfigDef` applies to this role, or `None` if the role is not a plain
     /// client.
-    pub const fn client(self) -> Option<Client> {
+    pub const fn client(self) -> Option<ClientType> {
         match self {
-            Self::Producer => Some(Client::Producer),
-            Self::Consumer | Self::ShareConsumer => Some(Client::Consumer),
-            Self::Admin => Some(Client::Admin),
+            Self::Producer => Some(ClientType::Producer),
+            Self::Consumer | Self::ShareConsumer => Some(ClientType::Consumer),
+            Self::Admin => Some(ClientType::Admin),
             _ => None,
         }
     }
 }
 
-impl From<Client> for Role {
-    fn from(client: Client) -> Self {
+impl From<ClientType> for Role {
+    fn from(client: ClientType) -> Self {
         match client {
-            Client::Producer => Self::Producer,
-            Client::Consumer => Self::Consumer,
-            Client::Admin => Self::Admin,
+            ClientType::Producer => Self::Producer,
+            ClientType::Consumer => Self::Consumer,
+            ClientType::Admin => Self::Admin,
         }
     }
 }
@@ -135,8 +135,8 @@ impl KeyId {
     const NAME_LINES: &str = tables::NAME_LINES;
 
     /// Returns `Client::Producer` if the producer defines this key, and `Client::Consumer` otherwise.
-    pub(crate) fn producer_or_consumer(self) -> Client {
-        if self.is_known_to(Client::Producer) { Client::Producer } else { Client::Consumer }
+    pub(crate) fn producer_or_consumer(self) -> ClientType {
+        if self.is_known_to(ClientType::Producer) { ClientType::Producer } else { ClientType::Consumer }
     }
 
     /// Returns every key of the Java client, sorted by name.
@@ -162,7 +162,7 @@ impl KeyId {
     }
 
     /// Whether any release of `client` defines this key.
-    pub fn is_known_to(self, client: Client) -> bool {
+    pub fn is_known_to(self, client: ClientType) -> bool {
         !self.definitions(client).is_empty()
     }
 
@@ -172,7 +172,7 @@ impl KeyId {
     }
 
     /// Returns the key's definitions for `client`, one for each range of releases in which it did not change.
-    pub fn definitions(self, client: Client) -> &'static [Definition] {
+    pub fn definitions(self, client: ClientType) -> &'static [Definition] {
         let (ranges, definitions) = match self.family_index() {
             Some(index) => (&tables::FAMILY_RANGES[index], tables::FAMILY_DEFINITIONS),
             None => (&tables::KEY_DEFINITIONS[self.index()], tables::DEFINITIONS.as_slice()),
@@ -182,7 +182,7 @@ impl KeyId {
     }
 
     /// Returns the key's definition for `client` in one release, or `None` if it is not defined there.
-    pub fn definition(self, client: Client, version: Version) -> Option<&'static Definition> {
+    pub fn definition(self, client: ClientType, version: Version) -> Option<&'static Definition> {
         if self.family_index().is_some() {
             let release = VersionSet::one(version);
             return self.definitions(client).iter().find(|definition| definition.releases.overlaps(release));
@@ -202,7 +202,7 @@ impl KeyId {
     }
 
     /// Returns the releases in which `client` defines this key.
-    pub fn releases(self, client: Client) -> VersionSet {
+    pub fn releases(self, client: ClientType) -> VersionSet {
         self.definitions(client)
             .iter()
             .fold(VersionSet::NONE, |set, definition| set.union(definition.releases))
@@ -224,7 +224,7 @@ pub struct Definition {
     /// The key being defined.
     pub key: KeyId,
     /// The client that defines the key.
-    pub client: Client,
+    pub client: ClientType,
     /// The releases to which this definition applies.
     pub releases: VersionSet,
     /// The `ConfigDef` type of the value.
@@ -284,7 +284,7 @@ pub struct Layout {
 impl Layout {
     /// Returns the layout of `client` in a release, or `None` if the client did not exist yet or the release
     /// is unknown.
-    pub fn of(client: Client, version: Version) -> Option<&'static Self> {
+    pub fn of(client: ClientType, version: Version) -> Option<&'static Self> {
         let index = tables::LAYOUT_OF[client as usize][version.index()?];
         tables::LAYOUTS.get(usize::from(index))
     }
@@ -351,13 +351,14 @@ mod tests {
 
     #[test]
     fn client_defaults_depend_on_the_release() {
-        let acks =
-            |release| key::ACKS.definition(Client::Producer, release).map(|definition| definition.default);
+        let acks = |release| {
+            key::ACKS.definition(ClientType::Producer, release).map(|definition| definition.default)
+        };
         assert_eq!(acks(release!("2.8.2")), Some(Default::Text("1")));
         assert_eq!(acks(release!("3.0.0")), Some(Default::Text("all")));
-        assert_eq!(key::ACKS.definition(Client::Consumer, release!("3.0.0")).map(|d| d.kind), None);
+        assert_eq!(key::ACKS.definition(ClientType::Consumer, release!("3.0.0")).map(|d| d.kind), None);
         assert_eq!(
-            key::LINGER_MS.definition(Client::Producer, release!("2.1.0")).map(|d| d.kind),
+            key::LINGER_MS.definition(ClientType::Producer, release!("2.1.0")).map(|d| d.kind),
             Some(Type::Int)
         );
     }
@@ -375,10 +376,10 @@ mod tests {
 
     #[test]
     fn admin_client_was_added_in_0_11() {
-        assert!(Layout::of(Client::Admin, release!("0.10.2.2")).is_none());
-        assert!(Layout::of(Client::Admin, release!("0.11.0.0")).is_some());
-        assert_eq!(Client::Admin.releases(), releases!("0.11.0.0"..));
-        assert_eq!(Client::Producer.releases(), VersionSet::ALL);
+        assert!(Layout::of(ClientType::Admin, release!("0.10.2.2")).is_none());
+        assert!(Layout::of(ClientType::Admin, release!("0.11.0.0")).is_some());
+        assert_eq!(ClientType::Admin.releases(), releases!("0.11.0.0"..));
+        assert_eq!(ClientType::Producer.releases(), VersionSet::ALL);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The key prefixes that frameworks and shared files use to restrict a setting to one kind of client.
 
-use super::Client;
+use super::ClientType;
 
 /// A set of client prefixes that are used together.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -17,8 +17,8 @@ impl PrefixKind {
     pub(crate) const ALL: [Self; 3] = [Self::Plain, Self::Override, Self::StreamsConsumer];
 
     /// Returns each prefix of this kind, paired with the client that it applies to.
-    pub(crate) const fn prefixes(self) -> [(&'static str, Client); 3] {
-        use Client::{Admin, Consumer, Producer};
+    pub(crate) const fn prefixes(self) -> [(&'static str, ClientType); 3] {
+        use ClientType::{Admin, Consumer, Producer};
         match self {
             Self::Plain => {
                 [(Producer.prefix(), Producer), (Consumer.prefix(), Consumer), (Admin.prefix(), Admin)]
@@ -37,7 +37,7 @@ impl PrefixKind {
     }
 
     /// Strips a client prefix from `key`, returning the client and the unprefixed key.
-    pub(crate) fn split(self, key: &str) -> Option<(Client, &str)> {
+    pub(crate) fn split(self, key: &str) -> Option<(ClientType, &str)> {
         self.prefixes().into_iter().find_map(|(prefix, client)| Some((client, key.strip_prefix(prefix)?)))
     }
 }

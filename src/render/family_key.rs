@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     base::version::Family,
-    kafka::{Client, Definition, KeyId, Validator, family::Trait},
+    kafka::{ClientType, Definition, KeyId, Validator, family::Trait},
 };
 
 /// Describes the setting `name` for each non-Java client family. Returns whether any family defines it.
@@ -53,7 +53,8 @@ fn heading(name: &str, key: KeyId, family: Family) -> String {
 
 /// Writes the key's definitions for each client. The `values` column is left out if it would be empty.
 fn write_tables(key: KeyId, family: Family, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
-    let tables = Client::ALL.into_iter().map(|client| (client.name(), definition_rows(key, family, client)));
+    let tables =
+        ClientType::ALL.into_iter().map(|client| (client.name(), definition_rows(key, family, client)));
     let tables: Vec<_> = tables.filter(|(_, rows)| !rows.is_empty()).collect();
 
     let has_values = tables.iter().flat_map(|(_, rows)| rows).any(|[.., values]| !values.is_empty());
@@ -67,9 +68,9 @@ fn write_tables(key: KeyId, family: Family, style: TextStyle, out: &mut dyn Writ
     definitions::write(["releases", "default"], narrow_tables, style, out)
 }
 
-fn definition_rows(key: KeyId, family: Family, client: Client) -> Vec<[String; 3]> {
+fn definition_rows(key: KeyId, family: Family, client: ClientType) -> Vec<[String; 3]> {
     // Omit the admin client for families in which every client accepts every key.
-    if client == Client::Admin && (family == Family::Librdkafka || family.is_go()) {
+    if client == ClientType::Admin && (family == Family::Librdkafka || family.is_go()) {
         return Vec::new();
     }
 

@@ -9,12 +9,12 @@ use super::{
     join_and,
 };
 use crate::base::sort::sorted_unique;
-use crate::kafka::{Client, Default, KeyId, Validator};
+use crate::kafka::{ClientType, Default, KeyId, Validator};
 
 /// Describes a key. `rules` are the ids of the related rules.
 pub fn write(key: KeyId, rules: &[&str], style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
-    let clients: Vec<Client> =
-        Client::ALL.into_iter().filter(|client| !key.releases(*client).is_empty()).collect();
+    let clients: Vec<ClientType> =
+        ClientType::ALL.into_iter().filter(|client| !key.releases(*client).is_empty()).collect();
     let names: Vec<String> =
         clients.iter().map(|client| format!("{}s", role_name((*client).into()))).collect();
     writeln!(out, "{}", style.fill(&format!("{}: a setting of {}", key.name(), join_and(&names)), "", "  "))?;
@@ -34,7 +34,7 @@ pub(super) fn write_description(text: Option<&str>, style: TextStyle, out: &mut 
 
 const HEADING: [&str; 5] = ["releases", "type", "default", "values", "importance"];
 
-fn definition_rows(key: KeyId, client: Client) -> Vec<[String; 5]> {
+fn definition_rows(key: KeyId, client: ClientType) -> Vec<[String; 5]> {
     definitions::merge_rows(key.definitions(client).iter().map(|definition| {
         let kind = definition.kind.name().to_owned();
         let row = [
@@ -65,7 +65,7 @@ pub fn format_default(default: &Default) -> String {
 /// Returns the classes that appear in any of the key's defaults.
 fn default_classes(key: KeyId) -> Vec<&'static str> {
     let mut classes: Vec<&str> = Vec::new();
-    for definition in Client::ALL.into_iter().flat_map(|client| key.definitions(client)) {
+    for definition in ClientType::ALL.into_iter().flat_map(|client| key.definitions(client)) {
         match &definition.default {
             Default::Text(text) => classes.push(text),
             Default::List(list) => classes.extend(*list),

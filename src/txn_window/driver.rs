@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     base::version::{Family, Version, release},
-    kafka::{Client, key},
+    kafka::{ClientType, key},
 };
 
 /// The type of application that runs the producer.
@@ -153,7 +153,7 @@ impl Driver {
             Self::Flink => Millis::seconds(3_600),
             _ => key::TRANSACTION_TIMEOUT_MS
                 .counterpart(client.family())
-                .and_then(|key| key.definition(Client::Producer, client)?.default.value().as_number())
+                .and_then(|key| key.definition(ClientType::Producer, client)?.default.value().as_number())
                 .map_or(DEFAULT_TIMEOUT, Millis::new),
         }
     }
@@ -165,7 +165,7 @@ impl Driver {
         }
         let id_key = key::TRANSACTIONAL_ID.counterpart(family);
         id_key
-            .and_then(|id_key| id_key.releases(Client::Producer).of_family(family).iter().next())
+            .and_then(|id_key| id_key.releases(ClientType::Producer).of_family(family).iter().next())
             .unwrap_or(self.since())
     }
 

@@ -1,7 +1,7 @@
 //! The settings that a transaction window depends on.
 
 use super::inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY};
-use crate::kafka::{Client, KeyId, key, prefix::PrefixKind};
+use crate::kafka::{ClientType, KeyId, key, prefix::PrefixKind};
 
 /// The settings that decide whether a transaction survives a pause, so that a line which overrides one matters.
 pub(crate) const PAUSE_KEYS: [KeyId; 5] = [
@@ -48,7 +48,7 @@ pub(crate) fn window_key(key: &str) -> Option<&'static WindowKey> {
         let mut client_prefixes = PrefixKind::ALL.into_iter().flat_map(PrefixKind::prefixes);
         prefix.is_empty()
             || prefix.ends_with("properties.")
-            || client_prefixes.any(|(text, client)| client != Client::Admin && prefix.ends_with(text))
+            || client_prefixes.any(|(text, client)| client != ClientType::Admin && prefix.ends_with(text))
     };
     KEYS.iter().find(|(name, _)| key.strip_suffix(name).is_some_and(is_for_client))
 }

@@ -95,7 +95,7 @@ pub(crate) fn random_value(key: &str, random: &mut Random) -> &'static str {
 fn key_type(key: &str) -> Type {
     KeyId::named(key)
         .and_then(|key| {
-            ackward::kafka::Client::ALL.into_iter().find_map(|client| key.definitions(client).last())
+            ackward::kafka::ClientType::ALL.into_iter().find_map(|client| key.definitions(client).last())
         })
         .map_or(Type::String, |definition| definition.kind)
 }

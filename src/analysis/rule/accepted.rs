@@ -140,18 +140,18 @@ fn closest_choice<'a>(choices: impl Iterator<Item = &'a str>, text: &str) -> Opt
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kafka::Client;
+    use crate::kafka::ClientType;
 
     #[test]
     fn suggestions_exist_in_the_release() {
         let [old, new] = [release!("3.9.1"), release!("4.0.0")];
         let removed = "org.apache.kafka.clients.producer.internals.DefaultPartitioner";
         let partitioner =
-            key::PARTITIONER_CLASS.definition(Client::Producer, new).expect("a key of the producer");
+            key::PARTITIONER_CLASS.definition(ClientType::Producer, new).expect("a key of the producer");
         assert_eq!(suggest_value(partitioner, removed, new), None);
         assert_eq!(suggest_value(partitioner, &removed[..removed.len() - 1], old).as_deref(), Some(removed));
         let serializer =
-            key::KEY_SERIALIZER.definition(Client::Producer, new).expect("a key of the producer");
+            key::KEY_SERIALIZER.definition(ClientType::Producer, new).expect("a key of the producer");
         let string = "org.apache.kafka.common.serialization.StringSerializer";
         for typo in ["org.apache.kafka.common.serializer.StringSerializer", &format!("{string}.class")] {
             assert_eq!(suggest_value(serializer, typo, new).as_deref(), Some(string));
@@ -161,7 +161,7 @@ mod tests {
             None
         );
         let codec = key::COMPRESSION_TYPE
-            .definition(Client::Producer, Version::OLDEST)
+            .definition(ClientType::Producer, Version::OLDEST)
             .expect("a key of the producer");
         assert_eq!(suggest_value(codec, "gzp", Version::OLDEST).as_deref(), Some("gzip"));
         assert_eq!(describe_key(codec, Version::OLDEST), "one of none, gzip, snappy, lz4");

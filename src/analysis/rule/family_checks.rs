@@ -18,7 +18,7 @@ use crate::{
     base::version::Family,
     input::client::Correction,
     kafka::{
-        Client, KeyId, Role, Value,
+        ClientType, KeyId, Role, Value,
         family::{Trait, keyword, property},
         key,
     },
@@ -99,7 +99,7 @@ fn check_unused_credentials(cx: &ClientContext<'_>, check: &mut FileContext<'_>)
 fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
     let file = cx.own.file;
     let effective = cx.own.effective;
-    let only_client = file.role.client().filter(|client| *client != Client::Admin);
+    let only_client = file.role.client().filter(|client| *client != ClientType::Admin);
     for setting in &effective.settings {
         let Some(entry) = setting.entry().map(|index| file.document.entry(index)) else { continue };
         let definition = setting.definition;

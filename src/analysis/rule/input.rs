@@ -18,7 +18,7 @@ use crate::{
         version::{Family, Version, VersionSet, releases},
     },
     input::document::{ClientKind, Document, Entry},
-    kafka::{Client, Default, Definition, KEY_COUNT, KeyId, Role, Value, java_trim, key},
+    kafka::{ClientType, Default, Definition, KEY_COUNT, KeyId, Role, Value, java_trim, key},
     model::{
         classify::{Classification, Kind},
         effective::exists,
@@ -207,7 +207,7 @@ impl<'a> RuleInput<'a> {
     /// read it.
     pub(in crate::analysis) fn entry_specific_to(&self, role: Role) -> Option<usize> {
         let client = role.client()?;
-        let is_specific = |key: KeyId| key.is_known_to(client) && !key.is_known_to(Client::Admin);
+        let is_specific = |key: KeyId| key.is_known_to(client) && !key.is_known_to(ClientType::Admin);
         self.keys.iter().position(|key| key.is_some_and(is_specific))
     }
 

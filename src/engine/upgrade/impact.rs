@@ -72,13 +72,13 @@ mod tests {
     use super::*;
     use crate::{
         engine::upgrade::no_effect::are_equivalent,
-        kafka::{Client, Default},
+        kafka::{ClientType, Default},
     };
 
     #[test]
     fn every_changed_default_has_an_impact_description() {
         for key in KeyId::all() {
-            for client in Client::ALL {
+            for client in ClientType::ALL {
                 let defaults: Vec<Default> =
                     key.definitions(client).iter().map(|definition| definition.default).collect();
                 let changes = defaults.windows(2).any(|pair| {

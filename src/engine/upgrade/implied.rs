@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::{
     base::version::Family,
-    kafka::{Client, Default, KeyId, Value, key},
+    kafka::{ClientType, Default, KeyId, Value, key},
     model::effective::{Effective, Setting, ValueOrigin},
 };
 
@@ -28,7 +28,7 @@ pub fn implied_setting<'e, 'a>(effective: &'e Effective<'a>, key: KeyId) -> Opti
 /// Returns the value of `key` that reproduces the behaviour of releases that predate it. Only covers keys
 /// whose introduction changed the default behaviour; the others were added with a backward-compatible
 /// default, as Kafka expects.
-fn legacy_value<'a>(client: Client, key: KeyId, effective: &Effective<'a>) -> Option<Value<'a>> {
+fn legacy_value<'a>(client: ClientType, key: KeyId, effective: &Effective<'a>) -> Option<Value<'a>> {
     let value_of = |other| effective.value(other).cloned();
     match key {
         // A consumer that did not poll sent no heartbeat either (KIP-62).
@@ -37,7 +37,7 @@ fn legacy_value<'a>(client: Client, key: KeyId, effective: &Effective<'a>) -> Op
         key::RECONNECT_BACKOFF_MAX_MS => value_of(key::RECONNECT_BACKOFF_MS),
         key::RETRY_BACKOFF_MAX_MS => value_of(key::RETRY_BACKOFF_MS),
         // KIP-533.
-        key::DEFAULT_API_TIMEOUT_MS if client == Client::Admin => value_of(key::REQUEST_TIMEOUT_MS),
+        key::DEFAULT_API_TIMEOUT_MS if client == ClientType::Admin => value_of(key::REQUEST_TIMEOUT_MS),
         // `commitSync()` and `position()` had no timeout (KIP-266), and fetches had no size limit (KIP-74).
         key::DEFAULT_API_TIMEOUT_MS | key::FETCH_MAX_BYTES => Some(Value::Number(i64::from(i32::MAX))),
         // Each attempt was limited by the request timeout, whether queued or awaiting a response (KIP-91).
@@ -132,7 +132,7 @@ mod tests {
     fn legacy_behaviour_is_recorded_for_every_added_key() {
         let mut unknown = Vec::new();
         for key in KeyId::all() {
-            for client in Client::ALL {
+            for client in ClientType::ALL {
                 let Some(first) = key.definitions(client).first() else { continue };
                 let Some(version) = first.releases.iter().next() else { continue };
                 let is_later = Some(version) != client.releases().iter().next();

@@ -4,7 +4,7 @@ use super::{insertion::Insertion, setting::LayerSetting};
 use crate::{
     base::source::Source,
     input::document::{Change, Entry, NewEntry},
-    kafka::{Client, KeyId},
+    kafka::{ClientType, KeyId},
 };
 
 /// No key of a client has more words.
@@ -27,8 +27,10 @@ impl OwnNames {
             let name = &setting.location()?.raw_key;
             let (before, _) = split_own_name(name).filter(|(_, key)| key.name().contains('.'))?;
             // A client's prefix that is part of the setting's key is part of the new key too.
-            let client_prefix =
-                Client::ALL.map(Client::prefix).into_iter().find(|prefix| setting.key.starts_with(prefix));
+            let client_prefix = ClientType::ALL
+                .map(ClientType::prefix)
+                .into_iter()
+                .find(|prefix| setting.key.starts_with(prefix));
             let prefix = before.strip_suffix(client_prefix.unwrap_or_default())?.into();
             Some(Self { prefix, separator: name[before.len()..].chars().find(|next| "-_.".contains(*next)) })
         });
@@ -39,7 +41,7 @@ impl OwnNames {
 impl Insertion for OwnNames {
     fn name(&self, key: &str) -> String {
         let bare =
-            Client::ALL.into_iter().find_map(|client| key.strip_prefix(client.prefix())).unwrap_or(key);
+            ClientType::ALL.into_iter().find_map(|client| key.strip_prefix(client.prefix())).unwrap_or(key);
         let mut name = format!("{}{}", self.prefix, &key[..key.len() - bare.len()]);
         for (before, next) in [' '].into_iter().chain(bare.chars()).zip(bare.chars()) {
             match (before, next) {

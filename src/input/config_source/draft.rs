@@ -9,7 +9,7 @@ use crate::{
         },
         document::{Because, ClientKind, Host},
     },
-    kafka::{Client, DeliveryUse, KeyId},
+    kafka::{ClientType, DeliveryUse, KeyId},
 };
 
 /// The clients and problems that result from binding one environment.
@@ -123,9 +123,9 @@ pub(crate) fn known_text(setting: &LayerSetting) -> Option<&str> {
 /// clients.
 pub(crate) fn is_for_other_role(key: &str, role: ClientKind) -> bool {
     let client = match role {
-        ClientKind::Producer => Client::Producer,
-        ClientKind::Consumer => Client::Consumer,
-        ClientKind::Admin => Client::Admin,
+        ClientKind::Producer => ClientType::Producer,
+        ClientKind::Consumer => ClientType::Consumer,
+        ClientKind::Admin => ClientType::Admin,
         _ => return false,
     };
     KeyId::named(key).is_some_and(|key| !key.is_known_to(client))

@@ -10,7 +10,7 @@ use crate::{
     base::source::Span,
     input::client::Inference,
     input::document::ClientKind,
-    kafka::{Client, KeyId},
+    kafka::{ClientType, KeyId},
 };
 
 /// The `source` name of these settings in JSON output.
@@ -145,12 +145,13 @@ pub(crate) fn infer_client_kind<'n>(names: impl Iterator<Item = &'n str>) -> Cli
     }
 
     let keys: Vec<KeyId> = names.iter().copied().filter_map(distinctive_key).collect();
-    let has_exclusive_key = |client: Client| {
-        let is_exclusive =
-            |key: &&KeyId| Client::ALL.into_iter().all(|other| key.is_known_to(other) == (other == client));
+    let has_exclusive_key = |client: ClientType| {
+        let is_exclusive = |key: &&KeyId| {
+            ClientType::ALL.into_iter().all(|other| key.is_known_to(other) == (other == client))
+        };
         keys.iter().any(|key| is_exclusive(&key))
     };
-    match (has_exclusive_key(Client::Producer), has_exclusive_key(Client::Consumer)) {
+    match (has_exclusive_key(ClientType::Producer), has_exclusive_key(ClientType::Consumer)) {
         (true, false) => ClientKind::Producer,
         (false, true) => ClientKind::Consumer,
         _ => ClientKind::Clients,

@@ -259,7 +259,7 @@ fn known_value(option: Entry<'_>) -> Option<&str> {
 
 /// Returns whether the producer and the consumer, in that order, accept a key.
 fn accepted_by_clients(key: &str) -> [bool; 2] {
-    [kafka::Client::Producer, kafka::Client::Consumer]
+    [kafka::ClientType::Producer, kafka::ClientType::Consumer]
         .map(|client| KeyId::named(key).is_some_and(|key| key.is_known_to(client)))
 }
 

@@ -25,7 +25,7 @@ use crate::{
         container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
         document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Syntax},
     },
-    kafka::{Client, DeliveryUse, KeyId},
+    kafka::{ClientType, DeliveryUse, KeyId},
 };
 
 /// The name of the object whose entire contents Alpakka and Pekko pass to the client.
@@ -278,8 +278,8 @@ fn infer_role(prefix: &str, keys: &[&str]) -> ClientKind {
     let name = prefix.rsplit('.').nth(1).unwrap_or_default().to_ascii_lowercase();
     let suits = |client| keys.iter().filter_map(|key| KeyId::named(key)).all(|key| key.is_known_to(client));
     match (infer_client_kind(keys.iter().copied()), name.contains("producer"), name.contains("consumer")) {
-        (ClientKind::Clients, true, false) if suits(Client::Producer) => ClientKind::Producer,
-        (ClientKind::Clients, false, true) if suits(Client::Consumer) => ClientKind::Consumer,
+        (ClientKind::Clients, true, false) if suits(ClientType::Producer) => ClientKind::Producer,
+        (ClientKind::Clients, false, true) if suits(ClientType::Consumer) => ClientKind::Consumer,
         (kind, ..) => kind,
     }
 }

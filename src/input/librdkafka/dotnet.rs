@@ -71,7 +71,7 @@ fn names_match(left: &str, right: &str) -> bool {
 /// Converts a configured value to the value that librdkafka receives. Returns `None` if the setting must be
 /// application-defined.
 fn to_librdkafka_value(key: KeyId, text: &str) -> Option<LayerValue> {
-    let definition = key.definitions(kafka::Client::Producer).last()?;
+    let definition = key.definitions(kafka::ClientType::Producer).last()?;
     let lower = text.to_ascii_lowercase();
     let is_number = text.parse::<f64>().is_ok();
     let members = match (key, definition.validator) {

@@ -112,8 +112,8 @@ fn infer_role_from_keys(client: &LayeredClient) -> Option<Role> {
             client.settings().filter_map(|setting| KeyId::named_in(client.library.family(), &setting.key));
         keys.any(|key| is_used(key, role) && !is_used(key, other_role))
     };
-    let producer = kafka::Client::Producer;
-    let consumer = kafka::Client::Consumer;
+    let producer = kafka::ClientType::Producer;
+    let consumer = kafka::ClientType::Consumer;
     role_from_usage(has_key_only_of(producer, consumer), has_key_only_of(consumer, producer))
 }
 

@@ -199,7 +199,7 @@ fn mark_unproven_idempotence(client: &mut LayeredClient, entry: Entry<'_>, keys:
     client.layers.push(ClientLayer::new([unknown.with_releases(idempotence_bug_releases())]));
     let may_have_logged = |version| match &client.metadata.release {
         Some(named) => named.releases.contains(version),
-        None => keys.iter().all(|key| key.definition(kafka::Client::Producer, version).is_some()),
+        None => keys.iter().all(|key| key.definition(kafka::ClientType::Producer, version).is_some()),
     };
     if idempotence_bug_releases().iter().any(may_have_logged) {
         let reason = "on 3.0.0 and 3.1.0, this log does not show whether enable.idempotence takes effect";

@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use super::{
-    Client, Definition, KeyId, key,
+    ClientType, Definition, KeyId, key,
     tables::{FAMILY_DEFINITIONS, FAMILY_NAMES},
 };
 use crate::base::spelling;
@@ -140,7 +140,7 @@ impl KeyId {
 
     /// Whether any definition of the key has the given trait.
     pub(crate) fn has_trait(self, expected: Trait) -> bool {
-        self.definitions(Client::Producer).iter().any(|definition| definition.has_trait(expected))
+        self.definitions(ClientType::Producer).iter().any(|definition| definition.has_trait(expected))
     }
 
     /// The other names of a librdkafka property.
@@ -157,7 +157,7 @@ impl Definition {
 
     /// Whether the setting affects `client`. librdkafka also accepts settings that only apply to the other
     /// role.
-    pub(crate) fn is_used_by(&self, client: Client) -> bool {
+    pub(crate) fn is_used_by(&self, client: ClientType) -> bool {
         self.key.family_index().is_none() || self.client == client || self.has_trait(Trait::AnyRole)
     }
 }
@@ -186,7 +186,7 @@ fn lookup_exact(family: Family, name: &str) -> Option<(KeyId, VersionSet)> {
     let indices = KeyTable::of(family).indices;
     let (key, releases) = if let Ok(index) = FAMILY_NAMES[indices.clone()].binary_search(&name) {
         let key = KeyId::from_family_index(indices.start + index);
-        let by_client = Client::ALL.iter().map(|client| key.releases(*client));
+        let by_client = ClientType::ALL.iter().map(|client| key.releases(*client));
         (key, by_client.fold(VersionSet::NONE, VersionSet::union))
     } else {
         ALIASES.iter().find(|(alias, ..)| *alias == name).map(|(_, key, releases)| (*key, *releases))?

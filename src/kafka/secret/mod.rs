@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 
 pub(crate) use self::public::{is_known_setting, is_public_setting, looks_like_name};
 pub use self::value::{redacted, secret_parts};
-use super::{Client, KeyId};
+use super::{ClientType, KeyId};
 
 /// The text printed instead of a secret. Kafka prints the same for a password.
 pub const HIDDEN: &str = "[hidden]";
@@ -55,7 +55,7 @@ pub fn secret_in_key(key: &str) -> Option<usize> {
 }
 
 fn has_secret_definition(id: KeyId) -> bool {
-    Client::ALL.into_iter().any(|client| id.definitions(client).iter().any(super::Definition::is_secret))
+    ClientType::ALL.into_iter().any(|client| id.definitions(client).iter().any(super::Definition::is_secret))
 }
 
 /// Finds the longest Kafka key in `key`, after any prefix, that is directly followed by text other than a

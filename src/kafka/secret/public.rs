@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use super::is_secret_key;
-use crate::kafka::{Client, Definition, KEY_COUNT, KeyId};
+use crate::kafka::{ClientType, Definition, KEY_COUNT, KeyId};
 
 /// Every known setting name in dotted form, sorted: those of the key tables, and of `other_names.tsv`.
 static NAMES: &[&str] = &include!(concat!(env!("OUT_DIR"), "/setting_names.rs"));
@@ -54,8 +54,9 @@ pub(crate) fn is_known_setting(name: &str) -> bool {
 }
 
 fn is_sensitive(name: &str) -> bool {
-    let is_password =
-        |id: KeyId| Client::ALL.iter().flat_map(|client| id.definitions(*client)).any(Definition::is_secret);
+    let is_password = |id: KeyId| {
+        ClientType::ALL.iter().flat_map(|client| id.definitions(*client)).any(Definition::is_secret)
+    };
     let last_word = name.rsplit(['.', '_']).find(|word| *word != "url").unwrap_or(name);
     SENSITIVE_ENDINGS.contains(&last_word)
         || KeyId::named_in_any_family(name).any(is_password)

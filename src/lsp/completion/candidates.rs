@@ -7,7 +7,7 @@ use crate::{
     input::config_source::relaxed_name,
     input::document::Syntax,
     input::spring::{self, PropertyDescription},
-    kafka::{Client, KeyId, Role, family::Trait, key},
+    kafka::{ClientType, KeyId, Role, family::Trait, key},
     lsp::{clients::DocumentClients, key_info::KeyInfo, workspace::OpenDocument},
     model::classify::is_named_for_kafka,
     model::resolve::ClientConfig,
@@ -83,7 +83,7 @@ fn spring_properties(cursor: &Cursor<'_>, version: Version) -> impl Iterator<Ite
             let name = strip_parents(&full, cursor)?;
             let property = PropertyDescription::named(&full)?;
             let client =
-                suffix.split('.').next()?.parse().ok().and_then(Role::client).unwrap_or(Client::Producer);
+                suffix.split('.').next()?.parse().ok().and_then(Role::client).unwrap_or(ClientType::Producer);
             let definition = property.key.and_then(|key| KeyId::named(&key)?.definition(client, version));
             Some(KeyCandidate {
                 name: name.into(),

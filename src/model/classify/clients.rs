@@ -7,10 +7,10 @@ use super::{
     tally::{Tally, client_prefix_mark},
     verdict::{InferredKind, format_reason},
 };
-use crate::kafka::{Client, DeliveryUse, Role, key};
+use crate::kafka::{ClientType, DeliveryUse, Role, key};
 
 pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
-    let prefixed: Vec<KeyMark> = Client::ALL
+    let prefixed: Vec<KeyMark> = ClientType::ALL
         .into_iter()
         .filter(|&client| tally.uses_prefix_for(client))
         .map(client_prefix_mark)
@@ -25,11 +25,11 @@ pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
         let marks = [KeyMark::ShareConsumer, KeyMark::Deserializer, KeyMark::Consumer];
         format_reason(tally, &marks, "is a consumer setting")
     };
-    let is_stray_auto_commit = || name.client() == Some(Client::Producer) && has_only_auto_commit(tally);
-    let is_stray_group = || name.client() == Some(Client::Producer) && has_only_group_id(tally);
+    let is_stray_auto_commit = || name.client() == Some(ClientType::Producer) && has_only_auto_commit(tally);
+    let is_stray_group = || name.client() == Some(ClientType::Producer) && has_only_group_id(tally);
 
-    let has_producer_keys = tally.evidence_score(Client::Producer) > 0;
-    let has_consumer_keys = tally.evidence_score(Client::Consumer) > 0;
+    let has_producer_keys = tally.evidence_score(ClientType::Producer) > 0;
+    let has_consumer_keys = tally.evidence_score(ClientType::Consumer) > 0;
     match (has_producer_keys, has_consumer_keys) {
         (false, false) => infer_from_common_keys(tally, name),
         (true, false) => (Kind::Role(Role::Producer), producer_reason()),
@@ -38,9 +38,9 @@ pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
         }
         (false, true) => (Kind::Role(consumer_role(tally, name)), consumer_reason()),
         (true, true) => {
-            if is_stray_auto_commit() || has_only_strays(tally, name, Client::Producer) {
+            if is_stray_auto_commit() || has_only_strays(tally, name, ClientType::Producer) {
                 (Kind::Role(Role::Producer), producer_reason())
-            } else if has_only_strays(tally, name, Client::Consumer) {
+            } else if has_only_strays(tally, name, ClientType::Consumer) {
                 (Kind::Role(consumer_role(tally, name)), consumer_reason())
             } else {
                 (Kind::Role(Role::Shared), format!("{}, {}", producer_reason(), consumer_reason()))
@@ -53,22 +53,22 @@ pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
 pub(super) fn has_only_auto_commit(tally: &Tally<'_>) -> bool {
     let has = |wanted| tally.client_keys().any(|key| key == wanted);
     has(key::ENABLE_AUTO_COMMIT)
-        && !tally.uses_prefix_for(Client::Consumer)
-        && tally.evidence_score(Client::Consumer) == 1 + u32::from(has(key::AUTO_COMMIT_INTERVAL_MS))
+        && !tally.uses_prefix_for(ClientType::Consumer)
+        && tally.evidence_score(ClientType::Consumer) == 1 + u32::from(has(key::AUTO_COMMIT_INTERVAL_MS))
 }
 
 /// Whether nothing but `group.id` suggests a consumer.
 fn has_only_group_id(tally: &Tally<'_>) -> bool {
-    tally.has(KeyMark::GroupId) && tally.evidence_score(Client::Consumer) == tally.count(KeyMark::GroupId)
+    tally.has(KeyMark::GroupId) && tally.evidence_score(ClientType::Consumer) == tally.count(KeyMark::GroupId)
 }
 
 /// Whether the file's name and its serializers or deserializers agree on `client`, and the keys of the other role are
 /// left over.
-fn has_only_strays(tally: &Tally<'_>, name: &FileName, client: Client) -> bool {
+fn has_only_strays(tally: &Tally<'_>, name: &FileName, client: ClientType) -> bool {
     const MAX_STRAYS: u32 = 2;
     let (other, [own_serde, other_serde]) = match client {
-        Client::Producer => (Client::Consumer, [KeyMark::Serializer, KeyMark::Deserializer]),
-        _ => (Client::Producer, [KeyMark::Deserializer, KeyMark::Serializer]),
+        ClientType::Producer => (ClientType::Consumer, [KeyMark::Serializer, KeyMark::Deserializer]),
+        _ => (ClientType::Producer, [KeyMark::Deserializer, KeyMark::Serializer]),
     };
 
     name.client() == Some(client)
@@ -110,8 +110,8 @@ pub(super) fn consumer_role(tally: &Tally<'_>, name: &FileName) -> Role {
 }
 
 fn infer_from_client_prefixes(tally: &Tally<'_>, prefixed: &[KeyMark]) -> InferredKind {
-    let present: Vec<Client> =
-        Client::ALL.into_iter().filter(|&client| tally.has_evidence_for(client)).collect();
+    let present: Vec<ClientType> =
+        ClientType::ALL.into_iter().filter(|&client| tally.has_evidence_for(client)).collect();
     let kind = match present[..] {
         [client] => Kind::Role(client.into()),
         _ => Kind::Role(Role::Shared),
@@ -144,14 +144,14 @@ fn infer_from_common_keys(tally: &Tally<'_>, name: &FileName) -> InferredKind {
         "is common to all clients, like the other settings",
     );
     match name.client() {
-        Some(Client::Consumer) => (
+        Some(ClientType::Consumer) => (
             Kind::Role(consumer_role(tally, name)),
             format!("{because}, and the file name suggests a consumer"),
         ),
-        Some(Client::Admin) => {
+        Some(ClientType::Admin) => {
             (Kind::Role(Role::Admin), format!("{because}, and the file name suggests an admin client"))
         }
-        Some(Client::Producer) => {
+        Some(ClientType::Producer) => {
             (Kind::Role(Role::Producer), format!("{because}, and the file name suggests a producer"))
         }
         None => (Kind::Client, because),

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     input::document::{ClientKind, Document, Entry, Syntax, SyntaxKind},
-    kafka::{Client, Role},
+    kafka::{ClientType, Role},
 };
 
 /// The classification marks for Scala client keys that librdkafka never supported.
@@ -359,8 +359,8 @@ fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Infe
 
 /// Whether a file's broker keys outweigh its client keys, or its name and keys agree on a broker.
 fn is_broker(tally: &Tally<'_>, name: &FileName) -> bool {
-    let client_score = tally.evidence_score(Client::Producer)
-        + tally.evidence_score(Client::Consumer)
+    let client_score = tally.evidence_score(ClientType::Producer)
+        + tally.evidence_score(ClientType::Consumer)
         + tally.sum(&[KeyMark::Bootstrap, KeyMark::Protocol])
         - tally.count(KeyMark::Compression);
 

@@ -1,6 +1,6 @@
 //! Classification hints from a file's name, used only if its contents are inconclusive.
 
-use crate::kafka::Client;
+use crate::kafka::ClientType;
 
 pub(super) struct FileName {
     lower: String,
@@ -21,11 +21,11 @@ impl FileName {
     }
 
     /// Returns the kind of client that the name suggests.
-    pub(super) fn client(&self) -> Option<Client> {
+    pub(super) fn client(&self) -> Option<ClientType> {
         match (self.lower.contains("producer"), self.lower.contains("consumer")) {
-            (true, false) => Some(Client::Producer),
-            (false, true) => Some(Client::Consumer),
-            (false, false) if self.has_any_word(&["admin", "adminclient"]) => Some(Client::Admin),
+            (true, false) => Some(ClientType::Producer),
+            (false, true) => Some(ClientType::Consumer),
+            (false, false) if self.has_any_word(&["admin", "adminclient"]) => Some(ClientType::Admin),
             _ => None,
         }
     }

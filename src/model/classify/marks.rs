@@ -4,7 +4,7 @@ use super::{
     mark::KeyMark,
     names::{CLIENT_KEY_PREFIXES, Filter, NAMES, PREFIXES},
 };
-use crate::kafka::{Client, KeyId, key};
+use crate::kafka::{ClientType, KeyId, key};
 
 /// Calls `mark` with every `KeyMark` that applies to a key and its value.
 pub(super) fn for_each_mark(name: &str, value: &str, mut mark: impl FnMut(KeyMark)) {
@@ -28,7 +28,7 @@ pub(super) fn for_each_mark(name: &str, value: &str, mut mark: impl FnMut(KeyMar
 fn mark_client_key(id: KeyId, mut mark: impl FnMut(KeyMark)) {
     mark(if is_generic_key(id) { KeyMark::Common } else { KeyMark::Distinctive });
 
-    let [producer, consumer, admin] = Client::ALL.map(|client| id.is_known_to(client));
+    let [producer, consumer, admin] = ClientType::ALL.map(|client| id.is_known_to(client));
     match id {
         key::BOOTSTRAP_SERVERS => mark(KeyMark::Bootstrap),
         key::SECURITY_PROTOCOL => mark(KeyMark::Protocol),
@@ -201,9 +201,9 @@ fn mark_non_client_key(name: &str, value: &str, mut mark: impl FnMut(KeyMark)) {
 /// Emits the marks of a prefixed client key. Returns `false` if `rest` is not a client key for that prefix.
 fn mark_prefixed_key(prefix: KeyMark, rest: &str, mut mark: impl FnMut(KeyMark)) -> bool {
     let client = match prefix {
-        KeyMark::ForProducer => Some(Client::Producer),
-        KeyMark::ForConsumer => Some(Client::Consumer),
-        KeyMark::ForAdmin => Some(Client::Admin),
+        KeyMark::ForProducer => Some(ClientType::Producer),
+        KeyMark::ForConsumer => Some(ClientType::Consumer),
+        KeyMark::ForAdmin => Some(ClientType::Admin),
         _ => None,
     };
     let id = KeyId::named(rest);

@@ -13,7 +13,7 @@ use crate::{
     },
     kafka::is_known_setting,
     kafka::prefix::PrefixKind,
-    kafka::{Client, DeliveryUse, KeyId, key},
+    kafka::{ClientType, DeliveryUse, KeyId, key},
 };
 
 /// A client key under an application's prefix, such as `atlas.kafka.consumer.group.id`.
@@ -21,7 +21,7 @@ struct PrefixedKey<'a> {
     /// The part before the key and any client prefix, such as `atlas.kafka.`.
     prefix: &'a str,
     /// The client whose prefix follows, such as `consumer.`.
-    client: Option<Client>,
+    client: Option<ClientType>,
     key: KeyId,
 }
 
@@ -29,7 +29,8 @@ struct PrefixedKey<'a> {
 /// must use it.
 pub(super) fn common_prefix(document: &Document) -> Option<&str> {
     // A prefix that names a client, such as `order-producer.`, is left to `split_by_prefix`.
-    let names_client = |prefix: &str| Client::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
+    let names_client =
+        |prefix: &str| ClientType::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
     let prefixes = document.entries().filter_map(|entry| Some(PrefixedKey::of(entry.key)?.prefix));
     let groups = group_by_key(prefixes.filter(|prefix| !names_client(prefix)).map(|prefix| (prefix, ())));
 
@@ -183,12 +184,12 @@ impl<'a> PrefixedKey<'a> {
     fn of(name: &'a str) -> Option<Self> {
         let mut starts = name.match_indices('.').map(|(dot, _)| dot + 1);
         let (before, key) = starts.find_map(|start| Some((&name[..start], KeyId::named(&name[start..])?)))?;
-        let strip = |client: Client| {
+        let strip = |client: ClientType| {
             let rest =
                 before.strip_suffix(client.prefix()).filter(|rest| rest.is_empty() || rest.ends_with('.'));
             Some((rest?, Some(client)))
         };
-        let (prefix, client) = Client::ALL.into_iter().find_map(strip).unwrap_or((before, None));
+        let (prefix, client) = ClientType::ALL.into_iter().find_map(strip).unwrap_or((before, None));
         (!prefix.is_empty()).then_some(Self { prefix, client, key })
     }
 }

@@ -20,7 +20,7 @@ use crate::{
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, OwnNames, PrefixedInsertion, attach},
         document::{Document, Entry, Gap, GapKind, Syntax},
     },
-    kafka::{Client, KeyId, key},
+    kafka::{ClientType, KeyId, key},
 };
 
 /// Each prefix costs a pass over the file, so a file with more is not split.
@@ -191,7 +191,7 @@ impl<'a> Section<'a> {
             let client = view.role.client().filter(|client| self.tally.uses_prefix_for(*client));
 
             // A prefix without a role of its own gets none from its parent.
-            let suits = |key: KeyId| self.kind != Kind::Client || key.is_known_to(Client::Admin);
+            let suits = |key: KeyId| self.kind != Kind::Client || key.is_known_to(ClientType::Admin);
             let offered = client_view(document, &parent.tally, view.role, true);
             let shared = offered
                 .settings(document)

@@ -14,7 +14,7 @@ use crate::{
         client::Inference,
         document::{Document, Entry},
     },
-    kafka::{Client, KeyId, key},
+    kafka::{ClientType, KeyId, key},
 };
 
 /// The number of entries with each mark, and the first such entry.
@@ -45,7 +45,7 @@ impl<'a> Tally<'a> {
                 tally.first[at] = tally.first[at].min(index);
             };
             // Confluent's template for every client has acks=all and session.timeout.ms.
-            let is_from_template = named_for == Some(Client::Consumer)
+            let is_from_template = named_for == Some(ClientType::Consumer)
                 && (name, entry.known_value()) == ("acks", Some("all"))
                 && document.last("session.timeout.ms").is_some();
             marks::for_each_mark(name, entry.marked_value(), |mark| {
@@ -55,8 +55,8 @@ impl<'a> Tally<'a> {
             });
             // Files of other roles have these keys too, so they count only together with the file name.
             match (named_for, name) {
-                (Some(Client::Producer), "retries") => add(KeyMark::Producer),
-                (Some(Client::Consumer), "session.timeout.ms") => add(KeyMark::Consumer),
+                (Some(ClientType::Producer), "retries") => add(KeyMark::Producer),
+                (Some(ClientType::Consumer), "session.timeout.ms") => add(KeyMark::Consumer),
                 _ => {}
             }
         }
@@ -93,21 +93,22 @@ impl<'a> Tally<'a> {
 
     /// Scores the evidence from unprefixed keys that `client` reads the file. A serializer or deserializer
     /// counts twice.
-    pub(super) fn evidence_score(&self, client: Client) -> u32 {
+    pub(super) fn evidence_score(&self, client: ClientType) -> u32 {
         match client {
-            Client::Producer => self.count(KeyMark::Producer) + 2 * self.count(KeyMark::Serializer),
-            Client::Consumer => {
+            ClientType::Producer => self.count(KeyMark::Producer) + 2 * self.count(KeyMark::Serializer),
+            ClientType::Consumer => {
                 self.sum(&[KeyMark::Consumer, KeyMark::ShareConsumer]) + 2 * self.count(KeyMark::Deserializer)
             }
-            Client::Admin => self.count(KeyMark::Admin),
+            ClientType::Admin => self.count(KeyMark::Admin),
         }
     }
 
     /// Whether the file configures `client` through prefixed keys. If its unprefixed keys form that
     /// client, the prefix is treated as a mistake, unless another client's prefix is used too, or the
     /// keys are under an application's prefix.
-    pub(super) fn uses_prefix_for(&self, client: Client) -> bool {
-        let prefixes = Client::ALL.into_iter().filter(|&client| self.has(client_prefix_mark(client))).count();
+    pub(super) fn uses_prefix_for(&self, client: ClientType) -> bool {
+        let prefixes =
+            ClientType::ALL.into_iter().filter(|&client| self.has(client_prefix_mark(client))).count();
         let has_bare_client = || {
             FileName::of(self.document.file_name()).client() == Some(client)
                 || self.document.entries().any(|entry| shows_client(entry.key))
@@ -138,7 +139,7 @@ impl<'a> Tally<'a> {
 
     /// Whether the file has a key that only a producer or a consumer reads, or one that can disable idempotence.
     pub(super) fn has_role_key(&self) -> bool {
-        self.evidence_score(Client::Producer) + self.evidence_score(Client::Consumer) > 0
+        self.evidence_score(ClientType::Producer) + self.evidence_score(ClientType::Consumer) > 0
             || self.document.last(key::RETRIES.name()).is_some()
     }
 
@@ -155,7 +156,7 @@ impl<'a> Tally<'a> {
     }
 
     /// Whether there is any evidence that `client` reads the file.
-    pub(super) fn has_evidence_for(&self, client: Client) -> bool {
+    pub(super) fn has_evidence_for(&self, client: ClientType) -> bool {
         self.evidence_score(client) > 0 || self.uses_prefix_for(client)
     }
 }
@@ -178,10 +179,10 @@ pub(super) fn intended_key(entry: Entry<'_>) -> &str {
 }
 
 /// Returns the mark for keys that have the prefix of `client`.
-pub(super) fn client_prefix_mark(client: Client) -> KeyMark {
+pub(super) fn client_prefix_mark(client: ClientType) -> KeyMark {
     match client {
-        Client::Producer => KeyMark::ForProducer,
-        Client::Consumer => KeyMark::ForConsumer,
-        Client::Admin => KeyMark::ForAdmin,
+        ClientType::Producer => KeyMark::ForProducer,
+        ClientType::Consumer => KeyMark::ForConsumer,
+        ClientType::Admin => KeyMark::ForAdmin,
     }
 }

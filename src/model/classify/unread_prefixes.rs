@@ -10,7 +10,7 @@ use crate::{
         document::{Document, Entry, Gap, GapKind},
         evidence::mentions,
     },
-    kafka::{Client, KeyId, key},
+    kafka::{ClientType, KeyId, key},
 };
 
 /// The client keys directly under one prefix.
@@ -38,7 +38,7 @@ impl<'a> PrefixedKeys<'a> {
             + usize::from(file.last(key::GROUP_ID.name()).is_some());
         let is_group_of_read_consumer = |section: &Self| {
             let is_bare_consumer = |entry: Entry<'_>| {
-                KeyId::named(entry.key).is_some_and(|key| is_only_for(Client::Consumer, key))
+                KeyId::named(entry.key).is_some_and(|key| is_only_for(ClientType::Consumer, key))
                     && is_read(entry)
             };
             group_ids == 1
@@ -50,11 +50,11 @@ impl<'a> PrefixedKeys<'a> {
 
         let gap = |client| {
             let section = unread.iter().find(|section| {
-                section.shows_role(client) || (client == Client::Consumer && has_unread_group(section))
+                section.shows_role(client) || (client == ClientType::Consumer && has_unread_group(section))
             })?;
             Some(section.gap(client))
         };
-        [Client::Producer, Client::Consumer].into_iter().filter_map(gap).collect()
+        [ClientType::Producer, ClientType::Consumer].into_iter().filter_map(gap).collect()
     }
 
     /// Returns a gap for the first address, or bare key of a client, that the declared prefixes leave out.
@@ -75,13 +75,13 @@ impl<'a> PrefixedKeys<'a> {
         self.keys.iter().any(|(key, _)| *key == wanted)
     }
 
-    fn shows_role(&self, client: Client) -> bool {
+    fn shows_role(&self, client: ClientType) -> bool {
         if matches!(self.keys[..], [(key, entry)] if looks_foreign(self.prefix, key, entry)) {
             return false;
         }
 
         let serdes = match client {
-            Client::Producer => [key::KEY_SERIALIZER, key::VALUE_SERIALIZER],
+            ClientType::Producer => [key::KEY_SERIALIZER, key::VALUE_SERIALIZER],
             _ => [key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER],
         };
         if serdes.into_iter().all(|key| self.has(key)) {
@@ -90,7 +90,7 @@ impl<'a> PrefixedKeys<'a> {
 
         let is_specific = |key: KeyId| key != key::GROUP_ID && is_only_for(client, key);
         let has_address = self.has(key::BOOTSTRAP_SERVERS);
-        let has_group = self.has(key::GROUP_ID) && client == Client::Consumer;
+        let has_group = self.has(key::GROUP_ID) && client == ClientType::Consumer;
         let has_specific_key = || self.keys.iter().any(|(key, _)| is_specific(*key));
         if (has_address && has_group) || ((has_address || has_group) && has_specific_key()) {
             return true;
@@ -111,10 +111,10 @@ impl<'a> PrefixedKeys<'a> {
     fn may_supply_consumer(&self, other: &Self) -> bool {
         let is_related = other.prefix.starts_with(self.prefix) || self.prefix.starts_with(other.prefix);
         (is_related || self.prefix == "kafka." || is_named_as_shared(self.prefix))
-            && other.keys.iter().any(|(key, _)| is_only_for(Client::Consumer, *key))
+            && other.keys.iter().any(|(key, _)| is_only_for(ClientType::Consumer, *key))
     }
 
-    fn gap(&self, client: Client) -> Gap {
+    fn gap(&self, client: ClientType) -> Gap {
         let reason = format!(
             "the keys under {} may configure another {}, but are not read; declare the prefixes with [[properties]]",
             self.prefix.escape_debug(),
@@ -127,6 +127,6 @@ impl<'a> PrefixedKeys<'a> {
     }
 }
 
-fn is_only_for(client: Client, key: KeyId) -> bool {
-    Client::ALL.into_iter().all(|other| key.is_known_to(other) == (other == client))
+fn is_only_for(client: ClientType, key: KeyId) -> bool {
+    ClientType::ALL.into_iter().all(|other| key.is_known_to(other) == (other == client))
 }

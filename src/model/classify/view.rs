@@ -3,7 +3,7 @@
 use super::{clients::consumer_role, file_name::FileName, kind::Kind, tally::Tally};
 use crate::{
     input::document::{Document, Entry},
-    kafka::{Client, KeyId, Role},
+    kafka::{ClientType, KeyId, Role},
 };
 
 /// The entries of a file that one client receives.
@@ -41,15 +41,16 @@ impl View {
 
 pub(super) fn build_views(document: &Document, tally: &Tally<'_>, kind: Kind) -> Vec<View> {
     match kind {
-        Kind::Client => {
-            Client::ALL.into_iter().map(|client| client_view(document, tally, client.into(), true)).collect()
-        }
+        Kind::Client => ClientType::ALL
+            .into_iter()
+            .map(|client| client_view(document, tally, client.into(), true))
+            .collect(),
         Kind::Role(Role::Shared) => {
             let consumer = consumer_role(tally, &FileName::of(document.file_name()));
             let roles = [
-                (Client::Producer, Role::Producer),
-                (Client::Consumer, consumer),
-                (Client::Admin, Role::Admin),
+                (ClientType::Producer, Role::Producer),
+                (ClientType::Consumer, consumer),
+                (ClientType::Admin, Role::Admin),
             ];
             let present: Vec<_> =
                 roles.into_iter().filter(|&(client, _)| tally.has_evidence_for(client)).collect();
@@ -80,7 +81,7 @@ pub(super) fn client_view(document: &Document, tally: &Tally<'_>, role: Role, sh
     let Some(client) = role.client() else { return View { role, seen: Vec::new() } };
 
     // A framework that reads the file passes each key on with its prefix.
-    let stripped: Vec<_> = Client::ALL
+    let stripped: Vec<_> = ClientType::ALL
         .into_iter()
         .filter(|&owner| document.client_kind().is_none() && tally.uses_prefix_for(owner))
         .map(|owner| (owner, owner.prefix()))
@@ -109,6 +110,6 @@ pub(super) fn client_view(document: &Document, tally: &Tally<'_>, role: Role, sh
 }
 
 /// Whether the key is defined for other clients but not for this one.
-pub(super) fn belongs_to_other_client(key: &str, client: Client) -> bool {
+pub(super) fn belongs_to_other_client(key: &str, client: ClientType) -> bool {
     KeyId::named(key).is_some_and(|id| !id.is_known_to(client))
 }

@@ -3,7 +3,7 @@
 use super::{GroupProtocol, Guarantees, Reads, resolution::Resolution};
 use crate::{
     base::version::Family,
-    kafka::{Client, KeyId, Value, family::property, key},
+    kafka::{ClientType, KeyId, Value, family::property, key},
 };
 
 pub(super) fn derive(config: &mut Resolution<'_>) {
@@ -14,9 +14,9 @@ pub(super) fn derive(config: &mut Resolution<'_>) {
         config.set_canonical(acks, Value::Text(number.to_string().into()));
     }
     config.guarantees = match config.client {
-        Client::Producer => producer_guarantees(config),
-        Client::Consumer => consumer_guarantees(config),
-        Client::Admin => Guarantees::default(),
+        ClientType::Producer => producer_guarantees(config),
+        ClientType::Consumer => consumer_guarantees(config),
+        ClientType::Admin => Guarantees::default(),
     };
 }
 

@@ -6,7 +6,7 @@ use super::{
     resolution::Resolution,
 };
 use crate::kafka::{
-    Client, KeyId, Value,
+    ClientType, KeyId, Value,
     family::keys::franz_go::{
         AUTO_COMMIT_INTERVAL, AUTO_COMMIT_MARKS, CONSTRUCTOR, CONSUME_PARTITIONS, CONSUMER_GROUP,
         DISABLE_AUTO_COMMIT, DISABLE_IDEMPOTENT_WRITE, ENABLE_AUTO_COMMIT, ENABLE_AUTO_OFFSET_STORE,
@@ -33,14 +33,14 @@ pub(super) fn run(config: &mut Resolution<'_>) {
 
     let producer = producer_guarantees(config);
     config.guarantees = match config.client {
-        Client::Producer => producer,
-        Client::Consumer if !config.is_set(SHARE_GROUP) => consumer_guarantees(config),
-        Client::Consumer => {
+        ClientType::Producer => producer,
+        ClientType::Consumer if !config.is_set(SHARE_GROUP) => consumer_guarantees(config),
+        ClientType::Consumer => {
             let because = "a share group acknowledges records instead of committing offsets";
             config.derive_from(ENABLE_AUTO_OFFSET_STORE, Value::Unknown, SHARE_GROUP, because);
             Guarantees::default()
         }
-        Client::Admin => Guarantees::default(),
+        ClientType::Admin => Guarantees::default(),
     };
 }
 

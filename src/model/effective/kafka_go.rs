@@ -8,7 +8,7 @@ use super::{
 use crate::{
     base::rule_id,
     kafka::{
-        Client, Value,
+        ClientType, Value,
         family::keys::kafka_go::{
             CALLS, CONSTRUCTOR, ENABLE_AUTO_COMMIT, GROUP_ID, ISOLATION_LEVEL, MAX_ATTEMPTS, MAX_BYTES,
             MIN_BYTES, PARTITION, REQUIRED_ACKS, RETRIES, START_OFFSET,
@@ -21,12 +21,12 @@ const PANIC: Impact = Impact::throws("panic");
 pub(super) fn run(config: &mut Resolution<'_>) {
     go::apply_settings(config);
     config.guarantees = match config.client {
-        Client::Producer => resolve_writer(config),
-        Client::Consumer => {
+        ClientType::Producer => resolve_writer(config),
+        ClientType::Consumer => {
             validate_reader(config);
             resolve_reader(config)
         }
-        Client::Admin => Guarantees::default(),
+        ClientType::Admin => Guarantees::default(),
     };
 }
 

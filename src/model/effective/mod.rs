@@ -69,7 +69,7 @@ pub use setting::{RawSetting, SetBy, Setting, ValueOrigin};
 
 use crate::{
     base::version::{Family, Version, VersionSet},
-    kafka::{Client, Layout, Role},
+    kafka::{ClientType, Layout, Role},
 };
 
 /// Resolves a client's settings as the given release does.
@@ -92,9 +92,9 @@ pub fn resolve<'a>(
 
     let mut config = resolution::Resolution::new(role, version, settings, complete)?;
     let run = match (version.family(), config.client) {
-        (Family::Java, Client::Producer) => producer::run,
-        (Family::Java, Client::Consumer) => consumer::run,
-        (Family::Java, Client::Admin) => admin::run,
+        (Family::Java, ClientType::Producer) => producer::run,
+        (Family::Java, ClientType::Consumer) => consumer::run,
+        (Family::Java, ClientType::Admin) => admin::run,
         (Family::Librdkafka, _) => librdkafka::run,
         (Family::KafkaPython, _) => python::run_kafka_python,
         (Family::Aiokafka, _) => python::run_aiokafka,

@@ -6,7 +6,7 @@ use super::{Cause, Effective, Guarantees, Impact, RawSetting, ResolverProblem, S
 use crate::{
     base::version::{Family, Version},
     input::document::Because,
-    kafka::{Client, Definition, KeyId, Layout, Role, Value, family::lookup},
+    kafka::{ClientType, Definition, KeyId, Layout, Role, Value, family::lookup},
 };
 
 /// The state of one client while its construction is simulated.
@@ -16,7 +16,7 @@ use crate::{
 /// Unlike the client, it continues after a failure. `finish` converts the state to an `Effective`.
 pub(super) struct Resolution<'a> {
     pub(super) role: Role,
-    pub(super) client: Client,
+    pub(super) client: ClientType,
     pub(super) version: Version,
     /// Whether the input is the client's entire configuration. Otherwise code may still set an absent key.
     pub(super) is_complete: bool,

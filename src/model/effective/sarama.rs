@@ -9,7 +9,7 @@ use crate::{
     base::rule_id,
     base::version::Version,
     kafka::{
-        Client, KeyId,
+        ClientType, KeyId,
         family::keys::sarama::{
             CALLS, CONSTRUCTOR, CONSUMER_GROUP_HEARTBEAT_INTERVAL as HEARTBEAT,
             CONSUMER_GROUP_SESSION_TIMEOUT as SESSION, CONSUMER_ISOLATION_LEVEL as ISOLATION,
@@ -46,9 +46,9 @@ pub(super) fn run(config: &mut Resolution<'_>) {
 
     let producer = producer_guarantees(config);
     config.guarantees = match config.client {
-        Client::Producer => producer,
-        Client::Consumer => consumer_guarantees(config, has_group),
-        Client::Admin => Guarantees::default(),
+        ClientType::Producer => producer,
+        ClientType::Consumer => consumer_guarantees(config, has_group),
+        ClientType::Admin => Guarantees::default(),
     };
 }
 
@@ -115,7 +115,7 @@ fn require_version(config: &mut Resolution<'_>, key: KeyId, needed: &'static [&'
 
 fn producer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
     let idempotent = config.flag(IDEMPOTENT);
-    if config.client == Client::Producer && !config.is_set(ACKS) && idempotent == Some(false) {
+    if config.client == ClientType::Producer && !config.is_set(ACKS) && idempotent == Some(false) {
         config.report(Impact::STARTS, Cause::Named(rule_id::ACKS_ONE_BY_DEFAULT), &[ACKS]);
     }
 

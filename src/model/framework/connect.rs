@@ -11,7 +11,7 @@ use super::{
 use crate::{
     base::version::{Version, release},
     input::document::FrameworkDefault,
-    kafka::{Client, Default, KeyId, Role, Type, Value, java_trim},
+    kafka::{ClientType, Default, KeyId, Role, Type, Value, java_trim},
     model::effective::{Effective, RawSetting, Reason, Refusal, SetBy, is_unknown, resolve},
 };
 
@@ -207,7 +207,8 @@ pub(super) fn resolve_group_member<'f>(
             Default::Number(number) => NUMERIC_DEFAULTS.iter().find(|(default, _)| *default == number)?.1,
             _ => return None,
         };
-        let differs = KeyId::named(key.name)?.definition(Client::Consumer, version)?.default != key.default;
+        let differs =
+            KeyId::named(key.name)?.definition(ClientType::Consumer, version)?.default != key.default;
         let by = SetBy::Framework { because: FrameworkDefault::Worker.into(), of: None };
         differs.then_some(RawSetting { key: key.name, value, by })
     });

@@ -23,7 +23,7 @@ use crate::{
         assembly::{ConfigServer, DeclaredService},
         document::ParsedEntry,
     },
-    kafka::{Client, DeliveryGuarantee, KeyId, family::property, is_secret_key},
+    kafka::{ClientType, DeliveryGuarantee, KeyId, family::property, is_secret_key},
 };
 
 /// The repository of a Spring Cloud Config server.
@@ -266,7 +266,7 @@ pub(crate) fn parse_guarantee(name: &str) -> Result<DeliveryGuarantee, String> {
 }
 
 fn parse_allowed_values(name: &str, values: &RequiredValues) -> Result<(KeyId, ValueConstraint), String> {
-    let is_client_key = |key: &KeyId| Client::ALL.into_iter().any(|client| key.is_known_to(client));
+    let is_client_key = |key: &KeyId| ClientType::ALL.into_iter().any(|client| key.is_known_to(client));
     let Some(key) = KeyId::named_in_any_family(name).find(is_client_key) else {
         let suggestion = nearest::closest_name(name, KeyId::all().map(KeyId::name));
         let hint = suggestion.map(|suggestion| format!("; did you mean `{suggestion}`?")).unwrap_or_default();

@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, fs, path::Path, sync::Arc};
 use ackward::{
     document::{ClientKind, Document, SyntaxKind, SyntaxProblem},
     effective::RawSetting,
-    kafka::{Client, KeyId},
+    kafka::{ClientType, KeyId},
     lint::lint,
     reader::{read, read_layered},
     resolve::settings_on_release,
@@ -94,11 +94,11 @@ fn parse_client_kind(client: &str) -> ClientKind {
     }
 }
 
-fn kafka_client(reader: ClientKind) -> Option<Client> {
+fn kafka_client(reader: ClientKind) -> Option<ClientType> {
     match reader {
-        ClientKind::Producer => Some(Client::Producer),
-        ClientKind::Consumer => Some(Client::Consumer),
-        ClientKind::Admin => Some(Client::Admin),
+        ClientKind::Producer => Some(ClientType::Producer),
+        ClientKind::Consumer => Some(ClientType::Consumer),
+        ClientKind::Admin => Some(ClientType::Admin),
         _ => None,
     }
 }

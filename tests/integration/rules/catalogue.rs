@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, fs, path::Path};
 use ackward::{
     effective::Reason,
     finding::{Outcome, Severity},
-    kafka::{Client, KeyId, Layout, Role, Type},
+    kafka::{ClientType, KeyId, Layout, Role, Type},
     rule::{
         Rule,
         definition::{
@@ -297,6 +297,6 @@ const fn client_key(key: KeyRef) -> Option<KeyId> {
     }
 }
 
-fn applicable_clients(rule: &Rule) -> BTreeSet<Client> {
+fn applicable_clients(rule: &Rule) -> BTreeSet<ClientType> {
     rule.roles.iter().filter_map(|role: &Role| role.client()).collect()
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use ackward::{
     framework::Framework,
-    kafka::{Client, KeyId},
+    kafka::{ClientType, KeyId},
     rule::{Foreign, KeyOwner},
     version::Version,
 };
@@ -31,7 +31,7 @@ fn slips(key: &str) -> Vec<(String, &'static str)> {
     all
 }
 
-fn client_keys(client: Client) -> Vec<&'static str> {
+fn client_keys(client: ClientType) -> Vec<&'static str> {
     KeyId::all()
         .filter(|key| key.definition(client, Version::NEWEST).is_some_and(|found| !found.internal))
         .map(KeyId::name)
@@ -40,22 +40,24 @@ fn client_keys(client: Client) -> Vec<&'static str> {
 
 #[test]
 fn every_slip_in_every_key_is_reported() {
-    let streams =
-        Framework::Streams.names().chain(client_keys(Client::Producer)).chain(client_keys(Client::Consumer));
+    let streams = Framework::Streams
+        .names()
+        .chain(client_keys(ClientType::Producer))
+        .chain(client_keys(ClientType::Consumer));
     let broker = Foreign::all().iter().filter(|key| key.whose == KeyOwner::Broker).map(|key| key.name);
     let mut missed = Vec::new();
     for (role, keys, construction) in [
         (
             "producer",
-            client_keys(Client::Producer),
+            client_keys(ClientType::Producer),
             Some("new org.apache.kafka.clients.producer.KafkaProducer<>(p)"),
         ),
         (
             "consumer",
-            client_keys(Client::Consumer),
+            client_keys(ClientType::Consumer),
             Some("new org.apache.kafka.clients.consumer.KafkaConsumer<>(p)"),
         ),
-        ("admin", client_keys(Client::Admin), Some("org.apache.kafka.clients.admin.Admin.create(p)")),
+        ("admin", client_keys(ClientType::Admin), Some("org.apache.kafka.clients.admin.Admin.create(p)")),
         ("streams", streams.collect(), Some("new org.apache.kafka.streams.KafkaStreams(topology, p)")),
         ("connect-worker", Framework::Distributed.names().collect(), None),
         ("connector", Framework::SinkConnector.names().collect(), None),

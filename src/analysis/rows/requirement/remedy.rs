@@ -9,7 +9,7 @@ use crate::{
     },
     base::text::join_or,
     input::document::{Because, NewEntry},
-    kafka::{Client, DeliveryGuarantee, KeyId, Role, Value, key, prefix::PrefixKind},
+    kafka::{ClientType, DeliveryGuarantee, KeyId, Role, Value, key, prefix::PrefixKind},
     model::{
         effective::{Certainty, SetBy},
         resolve::{ClientConfig, ResolvedClient},
@@ -113,7 +113,7 @@ pub(super) fn find_remedy(
     }
 
     let document = client.document;
-    let name = format!("{}{}", Client::Consumer.prefix(), key::ISOLATION_LEVEL.name());
+    let name = format!("{}{}", ClientType::Consumer.prefix(), key::ISOLATION_LEVEL.name());
     let entry = config.settings.last_setting(&name).map(|(_, entry)| entry);
     let text =
         format!("{} and {}", required_edit::assignment(document, entry, &name, READ_COMMITTED), remedy.text);

@@ -5,7 +5,7 @@ use crate::{
         definition::{FileRule, Rule},
         input::RuleInput,
     },
-    kafka::{Client, KeyId, Role, key},
+    kafka::{ClientType, KeyId, Role, key},
     model::framework::Framework,
 };
 
@@ -128,7 +128,7 @@ impl RuleInput<'_> {
 /// Returns the intended key if `name` is a listed typo of a key that all clients have.
 pub(super) fn correct_known_typo(name: &str) -> Option<KeyId> {
     let intended = Foreign::named(name).filter(|foreign| foreign.whose == KeyOwner::Typo)?.meant;
-    intended.filter(|key| Client::ALL.into_iter().all(|client| key.is_known_to(client)))
+    intended.filter(|key| ClientType::ALL.into_iter().all(|client| key.is_known_to(client)))
 }
 
 /// Whether `name` is listed in `names.tsv`.

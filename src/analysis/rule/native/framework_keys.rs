@@ -16,7 +16,7 @@ use crate::{
         },
     },
     input::document::Entry,
-    kafka::{Client, KeyId, Role, prefix::PrefixKind},
+    kafka::{ClientType, KeyId, Role, prefix::PrefixKind},
     model::framework::Framework,
 };
 
@@ -44,7 +44,7 @@ pub(super) fn check_keys(cx: &mut FileContext<'_>) {
             check_prefixed_key(cx, entry, name, &[client]);
         } else if role == Role::Connector {
             match entry.key.strip_prefix(ICEBERG_PREFIX) {
-                Some(name) => check_prefixed_key(cx, entry, name, &Client::ALL),
+                Some(name) => check_prefixed_key(cx, entry, name, &ClientType::ALL),
                 None => report_typo(cx, entry, entry.key, nearest_connector_key(entry.key), connector_keys()),
             }
         } else if role == Role::ConnectWorker && has_plugin_prefix(entry.key) {
@@ -59,10 +59,10 @@ pub(super) fn check_keys(cx: &mut FileContext<'_>) {
 
 /// Splits a key such as `producer.acks` into the target client and the unprefixed key. The accepted prefixes
 /// depend on `role`.
-fn split_client_prefix(role: Role, name: &str) -> Option<(Client, &str)> {
+fn split_client_prefix(role: Role, name: &str) -> Option<(ClientType, &str)> {
     let for_history = || {
         let rest = HISTORY_PREFIXES.iter().find_map(|prefix| name.strip_prefix(prefix))?;
-        PrefixKind::Plain.split(rest).filter(|(client, _)| *client != Client::Admin)
+        PrefixKind::Plain.split(rest).filter(|(client, _)| *client != ClientType::Admin)
     };
     match role {
         Role::Connector => PrefixKind::Override.split(name).or_else(for_history),
@@ -72,7 +72,12 @@ fn split_client_prefix(role: Role, name: &str) -> Option<(Client, &str)> {
 }
 
 /// Checks a prefixed entry, which `clients` receive under the key `name`.
-pub(super) fn check_prefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, clients: &[Client]) {
+pub(super) fn check_prefixed_key(
+    cx: &mut FileContext<'_>,
+    entry: Entry<'_>,
+    name: &str,
+    clients: &[ClientType],
+) {
     let is_read = |key: KeyId| clients.iter().any(|client| key.is_known_to(*client));
     match KeyId::named(name) {
         Some(key) if is_read(key) => names::check_key_release(cx, entry, key, clients),
@@ -100,7 +105,7 @@ pub(super) fn check_prefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>, nam
 fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
     let name = entry.key;
     let role = cx.file.role;
-    let is_read = |key: KeyId| Client::ALL.into_iter().any(|client| key.is_known_to(client));
+    let is_read = |key: KeyId| ClientType::ALL.into_iter().any(|client| key.is_known_to(client));
     if role == Role::Streams && is_unprefixed_topic_key(name) {
         cx.report_at(FileRule::TopicKeyInClient, entry)
             .variant(Variant::Prefix)

@@ -25,8 +25,8 @@ use crate::{
     input::client::Correction,
     input::document::{Change, Entry, Separator},
     kafka::{
-        Client, Definition, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
-        secret_in_key,
+        ClientType, Definition, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key,
+        key_with_trailing_text, secret_in_key,
     },
     model::effective::is_placeholder,
     model::framework::FrameworkKey,
@@ -50,7 +50,7 @@ pub(super) fn check_client_keys(cx: &mut FileContext<'_>) {
             .filter_map(|view| Some((view.key_for_entry(entry.index)?, view.role.client()?)));
         let mut receivers = receivers.peekable();
         let Some(&(name, _)) = receivers.peek() else { continue };
-        let clients: Vec<Client> = receivers.map(|(_, client)| client).collect();
+        let clients: Vec<ClientType> = receivers.map(|(_, client)| client).collect();
         match KeyId::named(name) {
             Some(key) => check_known_key(cx, entry, name, key, &clients),
             None => check_unknown_key(cx, entry, name, &clients),
@@ -110,16 +110,22 @@ pub(super) fn check_scala_client(cx: &mut FileContext<'_>) {
 
 /// Returns the names of the clients that define `key` in at least one release.
 pub(super) fn clients_with_key(key: KeyId) -> Vec<&'static str> {
-    Client::ALL.into_iter().filter(|client| key.is_known_to(*client)).map(Client::name).collect()
+    ClientType::ALL.into_iter().filter(|client| key.is_known_to(*client)).map(ClientType::name).collect()
 }
 
-fn check_known_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, key: KeyId, clients: &[Client]) {
+fn check_known_key(
+    cx: &mut FileContext<'_>,
+    entry: Entry<'_>,
+    name: &str,
+    key: KeyId,
+    clients: &[ClientType],
+) {
     let (supported, unsupported) = release_support(cx, key, clients);
     if !supported.is_empty() {
         return check_key_release(cx, entry, key, clients);
     }
     let prefix = entry.key.strip_suffix(name).unwrap_or_default();
-    let is_prefixed = Client::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
+    let is_prefixed = ClientType::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
     let rule = if is_prefixed { FileRule::PrefixedKeyOfOtherClient } else { FileRule::KeyOfOtherClient };
     report_misnamed_key(cx, rule, entry, unsupported, None)
         .corrects(Correction::moves(key.name(), Some(entry.marked_value())))
@@ -127,12 +133,12 @@ fn check_known_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, key: 
 }
 
 /// Returns the releases in which any of `clients` defines `key`.
-fn releases_with_key(key: KeyId, clients: &[Client]) -> VersionSet {
+fn releases_with_key(key: KeyId, clients: &[ClientType]) -> VersionSet {
     clients.iter().fold(VersionSet::NONE, |set, client| set.union(key.releases(*client)))
 }
 
 /// Returns all releases in which `clients` read `key`, and the checked releases in which they do not.
-fn release_support(cx: &FileContext<'_>, key: KeyId, clients: &[Client]) -> (VersionSet, VersionSet) {
+fn release_support(cx: &FileContext<'_>, key: KeyId, clients: &[ClientType]) -> (VersionSet, VersionSet) {
     let undeclared = if key == key::CONFIG_PROVIDERS { WITH_PROVIDERS } else { VersionSet::NONE };
     let supported = releases_with_key(key, clients).union(undeclared);
     // Skip releases that do not have the client at all.
@@ -141,7 +147,12 @@ fn release_support(cx: &FileContext<'_>, key: KeyId, clients: &[Client]) -> (Ver
 }
 
 /// Reports a client key on the releases before it was added and after it was removed.
-pub(super) fn check_key_release(cx: &mut FileContext<'_>, entry: Entry<'_>, key: KeyId, clients: &[Client]) {
+pub(super) fn check_key_release(
+    cx: &mut FileContext<'_>,
+    entry: Entry<'_>,
+    key: KeyId,
+    clients: &[ClientType],
+) {
     let (supported, unsupported) = release_support(cx, key, clients);
     if unsupported.is_empty() {
         return;
@@ -155,7 +166,7 @@ pub(super) fn check_key_release(cx: &mut FileContext<'_>, entry: Entry<'_>, key:
         .arg(Argument::Release, last);
 }
 
-fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, clients: &[Client]) {
+fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, clients: &[ClientType]) {
     let file = cx.file;
     let checked = cx.clients;
     if let Some(Foreign { whose: owner, meant: intended, .. }) = Foreign::named(name) {
@@ -233,7 +244,10 @@ fn codec_level_key(file: &RuleInput<'_>, name: &str) -> Option<KeyId> {
 }
 
 fn is_internal(key: KeyId) -> bool {
-    Client::ALL.into_iter().flat_map(|client| key.definitions(client)).all(|definition| definition.internal)
+    ClientType::ALL
+        .into_iter()
+        .flat_map(|client| key.definitions(client))
+        .all(|definition| definition.internal)
 }
 
 /// Resolves a name in another naming style, such as `bootstrap_servers`, `BOOTSTRAP-SERVERS` or
@@ -247,7 +261,7 @@ fn normalize_key_style(name: &str) -> Option<KeyId> {
 
 /// Whether the newest release accepts a value for a key.
 fn accepts_value(key: KeyId, value: &str) -> bool {
-    let newest = Client::ALL.into_iter().find_map(|client| key.definition(client, Version::NEWEST));
+    let newest = ClientType::ALL.into_iter().find_map(|client| key.definition(client, Version::NEWEST));
     newest.is_some_and(|definition| is_valid_for(definition, value))
 }
 
@@ -257,7 +271,7 @@ fn is_valid_for(definition: &Definition, value: &str) -> bool {
 
 /// Whether a key's valid values can be distinguished from arbitrary text.
 fn has_distinctive_values(key: KeyId) -> bool {
-    let newest = Client::ALL.into_iter().find_map(|client| key.definition(client, Version::NEWEST));
+    let newest = ClientType::ALL.into_iter().find_map(|client| key.definition(client, Version::NEWEST));
     newest.is_some_and(|definition| {
         matches!(
             definition.validator,
@@ -391,7 +405,7 @@ fn can_mean(key: KeyId, entry: Entry<'_>) -> bool {
     if is_placeholder(entry.marked_value()) {
         return true;
     }
-    let mut definitions = Client::ALL.into_iter().flat_map(|client| key.definitions(client));
+    let mut definitions = ClientType::ALL.into_iter().flat_map(|client| key.definitions(client));
     key.takes_value_in(Family::Java, entry.marked_value())
         && definitions.any(|definition| is_valid_for(definition, entry.marked_value()))
 }

@@ -12,7 +12,7 @@ use crate::{
     input::client::Correction,
     input::document::{Document, Entry, Host, Syntax},
     input::spring,
-    kafka::{Client, KeyId, Role, key, prefix::PrefixKind},
+    kafka::{ClientType, KeyId, Role, key, prefix::PrefixKind},
 };
 
 /// Checks one client of a Spring application.
@@ -141,7 +141,7 @@ fn is_streams_key(name: &str) -> bool {
 /// Reports an unknown Spring Boot property, if the intended property can be identified.
 fn check_unknown_name(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str) {
     let file = cx.file;
-    let clients: Vec<Client> = file.views.iter().filter_map(|view| view.role.client()).collect();
+    let clients: Vec<ClientType> = file.views.iter().filter_map(|view| view.role.client()).collect();
     let (client, rest) = match name.split_once('.') {
         Some((client, rest)) if matches!(client, "producer" | "consumer" | "admin" | "streams") => {
             (format!("{client}."), rest)

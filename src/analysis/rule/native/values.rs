@@ -20,7 +20,7 @@ use crate::{
         version::{Version, release},
     },
     input::document::{Document, Host},
-    kafka::{Client, KeyId, Role, Type, Validator, event_hubs, java_trim, key},
+    kafka::{ClientType, KeyId, Role, Type, Validator, event_hubs, java_trim, key},
     model::effective::is_placeholder_of,
 };
 
@@ -77,14 +77,14 @@ pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
 
 /// Whether every client would start with an arbitrary string as the value of `key`.
 fn accepts_any_string(key: KeyId) -> bool {
-    let plain = |client: Client| {
+    let plain = |client: ClientType| {
         key.definition(client, Version::NEWEST).is_none_or(|definition| {
             definition.kind == Type::String
                 && definition.validator == Validator::Any
                 && key != key::SECURITY_PROTOCOL
         })
     };
-    Client::ALL.into_iter().all(plain)
+    ClientType::ALL.into_iter().all(plain)
 }
 
 /// Returns the provider in a `${provider:…}` reference, if it is a common config provider name.

@@ -12,7 +12,7 @@ use crate::{
     },
     base::version::Version,
     input::document::{Document, Entry},
-    kafka::{BrokerSetting, Client, KeyId, Value},
+    kafka::{BrokerSetting, ClientType, KeyId, Value},
 };
 
 /// Looks up the entry for a finding's key, by its Kafka name or by its spelling in the file.
@@ -107,7 +107,7 @@ pub(super) fn depends_on_absent_key(finding: &Finding, is_set: impl Fn(KeyId) ->
 }
 
 fn has_no_default(key: KeyId) -> bool {
-    let newest = Client::ALL.into_iter().find_map(|client| key.definition(client, Version::NEWEST));
+    let newest = ClientType::ALL.into_iter().find_map(|client| key.definition(client, Version::NEWEST));
     newest.is_some_and(|definition| match definition.default.value() {
         Value::Null => true,
         Value::Text(text) => text.is_empty(),

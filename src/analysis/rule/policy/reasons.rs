@@ -25,7 +25,7 @@ use crate::{
         evidence::mentions,
         layout::{is_form, is_source_code},
     },
-    kafka::{Client, KeyId, Role, family::lookup, java_trim, key},
+    kafka::{ClientType, KeyId, Role, family::lookup, java_trim, key},
     model::effective::is_placeholder_of,
     model::resolve::{are_exclusive, is_fallback, is_intentionally_blank, uses_default},
 };
@@ -287,7 +287,7 @@ pub(super) fn role_is_a_guess(input: &RuleInput<'_>, finding: &Finding) -> bool 
         return false;
     }
     let key = finding.keys.first().and_then(|name| KeyId::named(name));
-    !Client::ALL.into_iter().all(|client| {
+    !ClientType::ALL.into_iter().all(|client| {
         rule(finding.rule).is_none_or(|rule| rule.roles.contains(&client.into()))
             && key.is_none_or(|key| key.is_known_to(client))
     })

@@ -16,7 +16,7 @@ use crate::{
         },
         document::{Gap, GapKind},
     },
-    kafka::{Client, KeyId, Role},
+    kafka::{ClientType, KeyId, Role},
 };
 
 /// The other modules whose clients may use this module's code.
@@ -296,7 +296,7 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
 /// Returns the role of the only kind of client that reads a key.
 fn role_of_setting(name: &str) -> Option<Role> {
     let key = KeyId::named(name)?;
-    match [Client::Producer, Client::Consumer].map(|client| key.is_known_to(client)) {
+    match [ClientType::Producer, ClientType::Consumer].map(|client| key.is_known_to(client)) {
         [true, false] => Some(Role::Producer),
         [false, true] => Some(Role::Consumer),
         _ => None,

@@ -19,7 +19,7 @@ use crate::{
         Change, Comment, Document, Draft, Entry, Grammar, JoinedLines, ParsedEntry, Syntax, UNKNOWN,
     },
     input::flink::sink::{SET_GUARANTEE, SET_PREFIX},
-    kafka::{Client, KeyId, Type},
+    kafka::{ClientType, KeyId, Type},
 };
 
 /// The documents for the source files that contribute to a client, by file name.
@@ -199,7 +199,7 @@ fn accepts_unquoted_literal(key: &str, entry: Entry<'_>) -> bool {
         _ => false,
     };
     KeyId::named(key).is_some_and(|key| {
-        Client::ALL
+        ClientType::ALL
             .iter()
             .flat_map(|client| key.definitions(*client))
             .all(|definition| accepts(definition.kind))

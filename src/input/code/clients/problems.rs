@@ -140,8 +140,8 @@ pub(super) fn find_type_mismatch(target: &ClientTarget, write: &Write) -> Option
 
     let (client, key) = match (target.role.client(), write.key.split_once('.')) {
         (Some(client), _) => (client, &*write.key),
-        (None, Some(("producer", key))) => (kafka::Client::Producer, key),
-        (None, Some(("consumer", key))) => (kafka::Client::Consumer, key),
+        (None, Some(("producer", key))) => (kafka::ClientType::Producer, key),
+        (None, Some(("consumer", key))) => (kafka::ClientType::Consumer, key),
         (None, _) => {
             let (_, kind) = STREAMS_TYPES
                 .iter()

@@ -10,7 +10,7 @@ use crate::{
         module::Module,
         site::{CodeClient, KeyForm, Location, Write},
     },
-    kafka::{Client, KeyId},
+    kafka::{ClientType, KeyId},
 };
 
 /// Whether a client is constructed or configured in a function that neither the module nor a framework calls.
@@ -95,8 +95,8 @@ pub(super) fn mark_shared_settings(
 /// Whether a producer gets a consumer's map, or the reverse. A map that is shared on purpose has keys for both.
 fn has_only_opposite_keys(code: &CodeClient) -> bool {
     let (actual, opposite) = match code.target.role.client() {
-        Some(Client::Producer) => (Client::Producer, Client::Consumer),
-        Some(Client::Consumer) => (Client::Consumer, Client::Producer),
+        Some(ClientType::Producer) => (ClientType::Producer, ClientType::Consumer),
+        Some(ClientType::Consumer) => (ClientType::Consumer, ClientType::Producer),
         _ => return false,
     };
     let has_key_only_for = |reader, other| {

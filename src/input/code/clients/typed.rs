@@ -44,7 +44,7 @@ pub(super) fn clients_by_role(
     }
 
     if code.target.role == Role::Producer && has_struct_client(library, module, code) {
-        let fields = library.keys().filter(|key| is_role_specific(*key, kafka::Client::Producer));
+        let fields = library.keys().filter(|key| is_role_specific(*key, kafka::ClientType::Producer));
         for key in fields.filter(|key| may_be_assigned_elsewhere(key.name(), code, module)) {
             facts.push(LayerSetting {
                 explicit: Explicit::Conditional,
@@ -61,8 +61,9 @@ pub(super) fn clients_by_role(
         let mut keys = code.writes().filter_map(|write| KeyId::named_in(library.family, &write.key));
         client.is_open() || keys.any(|key| is_role_specific(key, role))
     };
-    let consumes = has_option(kafka::Client::Consumer);
-    let produces = !consumes || has_option(kafka::Client::Producer) || may_be_used_to_produce(code, module);
+    let consumes = has_option(kafka::ClientType::Consumer);
+    let produces =
+        !consumes || has_option(kafka::ClientType::Producer) || may_be_used_to_produce(code, module);
     let roles = [produces.then_some(Role::Producer), consumes.then_some(Role::Consumer)];
     roles.into_iter().flatten().map(|role| LayeredClient { role: Some(role), ..client.clone() }).collect()
 }
@@ -86,7 +87,7 @@ fn may_be_used_to_produce(code: &CodeClient, module: &Module<'_>) -> bool {
     files.any(|file| is_go_code(file) && file.source.contains_any(&PRODUCING) && has_access(file))
 }
 
-fn is_role_specific(key: KeyId, client: kafka::Client) -> bool {
+fn is_role_specific(key: KeyId, client: kafka::ClientType) -> bool {
     !key.has_trait(Trait::AnyRole)
         && key.definitions(client).iter().all(|definition| definition.client == client)
 }

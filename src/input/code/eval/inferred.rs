@@ -16,7 +16,7 @@ use crate::{
         keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, is_delivery_key},
         site::{CodeClient, ConfigStep, Location, OpenReason},
     },
-    kafka::{Client, KeyId, Role},
+    kafka::{ClientType, KeyId, Role},
 };
 
 impl Machine<'_> {
@@ -124,8 +124,8 @@ fn infer_role(keys: &BTreeSet<&str>, uses_constant: bool) -> Option<Role> {
         return Some(Role::Streams);
     }
 
-    match count_exclusive(Client::Producer, Client::Consumer)
-        .cmp(&count_exclusive(Client::Consumer, Client::Producer))
+    match count_exclusive(ClientType::Producer, ClientType::Consumer)
+        .cmp(&count_exclusive(ClientType::Consumer, ClientType::Producer))
     {
         std::cmp::Ordering::Greater => Some(Role::Producer),
         std::cmp::Ordering::Less => Some(Role::Consumer),

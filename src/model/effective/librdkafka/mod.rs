@@ -12,7 +12,7 @@ use self::parse::FAILS;
 use super::{family_guarantees, resolution::Resolution};
 use crate::{
     kafka::{
-        Client, Value,
+        ClientType, Value,
         family::{Trait, property},
     },
     model::effective::Cause,
@@ -27,7 +27,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
         parse::set_property(config, *entry);
     }
     security::check_settings(config);
-    if config.client == Client::Consumer {
+    if config.client == ClientType::Consumer {
         consumer::finalize(config);
         finalize_common(config);
     } else {

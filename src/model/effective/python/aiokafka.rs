@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     kafka::{
-        Client, Value,
+        ClientType, Value,
         family::keyword::{
             ACKS, ENABLE_IDEMPOTENCE, ISOLATION_LEVEL, MAX_POLL_RECORDS, REBALANCE_TIMEOUT_MS,
             SASL_MECHANISM, SASL_PLAIN_PASSWORD, SASL_PLAIN_USERNAME, SECURITY_PROTOCOL, SESSION_TIMEOUT_MS,
@@ -23,9 +23,9 @@ const MECHANISMS: &[&str] = &["PLAIN", "GSSAPI", "SCRAM-SHA-256", "SCRAM-SHA-512
 
 pub(super) fn construct(config: &mut Resolution<'_>) {
     match config.client {
-        Client::Producer => construct_producer(config),
-        Client::Consumer => construct_consumer(config),
-        Client::Admin => {}
+        ClientType::Producer => construct_producer(config),
+        ClientType::Consumer => construct_consumer(config),
+        ClientType::Admin => {}
     }
 
     check_security_protocol(config, VALUE_ERROR);

@@ -9,15 +9,15 @@ use self::arguments::{
     CONFIGURATION_ERROR, TYPE_ERROR, bind_arguments, check_security_protocol, producer_validation_error,
 };
 use super::{Impact, family_guarantees, resolution::Resolution};
-use crate::kafka::Client;
+use crate::kafka::ClientType;
 
 pub(super) fn run_kafka_python(config: &mut Resolution<'_>) {
-    let is_producer = config.client == Client::Producer;
+    let is_producer = config.client == ClientType::Producer;
     bind_arguments(config, if is_producer { producer_validation_error(config) } else { CONFIGURATION_ERROR });
     match config.client {
-        Client::Producer => producer::construct(config),
-        Client::Consumer => consumer::construct(config),
-        Client::Admin => {}
+        ClientType::Producer => producer::construct(config),
+        ClientType::Consumer => consumer::construct(config),
+        ClientType::Admin => {}
     }
     // kafka-python does not read `security_protocol` until it first connects.
     check_security_protocol(config, Impact::STARTS);

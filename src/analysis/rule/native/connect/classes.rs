@@ -9,7 +9,7 @@ use crate::{
     base::text::simple_name,
     base::version::{VersionSet, releases},
     input::document::Entry,
-    kafka::{Class, ClassKind, Client, Role, prefix::PrefixKind},
+    kafka::{Class, ClassKind, ClientType, Role, prefix::PrefixKind},
     model::framework::connect_classes,
 };
 
@@ -119,12 +119,12 @@ pub(in crate::analysis::rule) fn check_serializers(cx: &mut FileContext<'_>) {
 
     for entry in cx.file.document.entries() {
         let converter = match prefix.split(entry.key) {
-            Some((Client::Producer, "key.serializer") | (Client::Consumer, "key.deserializer")) => {
+            Some((ClientType::Producer, "key.serializer") | (ClientType::Consumer, "key.deserializer")) => {
                 "key.converter"
             }
-            Some((Client::Producer, "value.serializer") | (Client::Consumer, "value.deserializer")) => {
-                "value.converter"
-            }
+            Some(
+                (ClientType::Producer, "value.serializer") | (ClientType::Consumer, "value.deserializer"),
+            ) => "value.converter",
             _ => continue,
         };
         if entry.literal().is_some_and(is_custom) {

@@ -9,7 +9,7 @@ use crate::{
     },
     base::version::{VersionSet, releases},
     input::document::Entry,
-    kafka::{Client, KeyId, key, prefix::PrefixKind},
+    kafka::{ClientType, KeyId, key, prefix::PrefixKind},
     model::framework::Framework,
 };
 
@@ -82,7 +82,7 @@ pub(in crate::analysis::rule) fn check_client_prefixes(cx: &mut FileContext<'_>)
 }
 
 /// Returns the client and the key that a wrongly prefixed setting was intended to override.
-fn intended_override(name: &str, class: &str) -> Option<(Client, KeyId)> {
+fn intended_override(name: &str, class: &str) -> Option<(ClientType, KeyId)> {
     if let Some((client, rest)) = PrefixKind::Plain.split(name) {
         let key = intended_key_after_prefix(rest, class)?;
         key.is_known_to(client).then_some((client, key))
@@ -123,8 +123,8 @@ fn is_ignored_by_connector(key: KeyId, class: &str) -> bool {
         | key::MAX_REQUEST_SIZE => true,
         // The file connectors have only `file`, `topic` and `batch.size`.
         _ if is_file_connector => {
-            let client = if class.contains("Sink") { Client::Consumer } else { Client::Producer };
-            key != key::BATCH_SIZE && key.is_known_to(client) && !key.is_known_to(Client::Admin)
+            let client = if class.contains("Sink") { ClientType::Consumer } else { ClientType::Producer };
+            key != key::BATCH_SIZE && key.is_known_to(client) && !key.is_known_to(ClientType::Admin)
         }
         key::FETCH_MAX_BYTES
         | key::FETCH_MAX_WAIT_MS

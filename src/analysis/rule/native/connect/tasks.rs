@@ -8,7 +8,7 @@ use crate::{
     },
     base::text::join_and,
     input::document::Entry,
-    kafka::{Client, KeyId, key},
+    kafka::{ClientType, KeyId, key},
     model::{
         effective::SetBy,
         framework::{Framework, FrameworkClient, FrameworkInstance},
@@ -16,8 +16,8 @@ use crate::{
 };
 
 /// The clients that connector tasks use to produce and consume records.
-const TASK_CLIENTS: [(&str, Client); 2] =
-    [("task-producer", Client::Producer), ("task-consumer", Client::Consumer)];
+const TASK_CLIENTS: [(&str, ClientType); 2] =
+    [("task-producer", ClientType::Producer), ("task-consumer", ClientType::Consumer)];
 
 /// Checks the task clients that a worker creates on one release.
 pub(in crate::analysis::rule) fn check_task_clients(
@@ -37,7 +37,7 @@ pub(in crate::analysis::rule) fn check_task_clients(
     report_unsecured(cx, &unsecured.map(|(client, _)| client.name()).collect::<Vec<_>>());
 
     for entry in cx.file.document.entries() {
-        let Some(key) = KeyId::named(entry.key).filter(|key| !key.is_known_to(Client::Admin)) else {
+        let Some(key) = KeyId::named(entry.key).filter(|key| !key.is_known_to(ClientType::Admin)) else {
             continue;
         };
         let arrives =

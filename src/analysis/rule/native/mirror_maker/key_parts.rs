@@ -5,7 +5,7 @@ use crate::{
         input::RuleInput,
         text::{literal, split_list},
     },
-    kafka::{Client, prefix::PrefixKind},
+    kafka::{ClientType, prefix::PrefixKind},
 };
 
 /// Returns the cluster aliases in the `clusters` setting, including any placeholders.
@@ -35,7 +35,7 @@ pub(super) struct KeyParts<'a> {
     /// The key's `source` or `target` prefix, with which connectors refer to their two clusters.
     pub(super) side: Option<&'static str>,
     /// The client selected by the key's prefix, such as `producer.`.
-    pub(super) client: Option<Client>,
+    pub(super) client: Option<ClientType>,
     /// Whether the client prefix is an override prefix, such as `producer.override.`.
     pub(super) is_override: bool,
     /// The key without its prefixes.
@@ -70,7 +70,7 @@ impl<'a> KeyParts<'a> {
 
     /// Returns the client that receives the key, if any. An override prefix works only directly after a flow
     /// prefix.
-    pub(super) fn receiver(&self) -> Option<Client> {
+    pub(super) fn receiver(&self) -> Option<ClientType> {
         let is_whole_flow = matches!(self.scope, MirrorKeyScope::Flow(..)) && self.side.is_none();
         let is_received = self.scope != MirrorKeyScope::File && (is_whole_flow || !self.is_override);
         if is_received { self.client } else { None }
@@ -84,12 +84,12 @@ mod tests {
     #[test]
     fn clients_receive_the_keys_of_clusters_and_flows() {
         for (key, expected) in [
-            ("B.producer.acks", Some(("acks", Client::Producer))),
-            ("A.consumer.max.poll.records", Some(("max.poll.records", Client::Consumer))),
-            ("A->B.producer.acks", Some(("acks", Client::Producer))),
-            ("A->B.producer.override.acks", Some(("acks", Client::Producer))),
-            ("A->B.source.consumer.max.poll.records", Some(("max.poll.records", Client::Consumer))),
-            ("A.admin.retries", Some(("retries", Client::Admin))),
+            ("B.producer.acks", Some(("acks", ClientType::Producer))),
+            ("A.consumer.max.poll.records", Some(("max.poll.records", ClientType::Consumer))),
+            ("A->B.producer.acks", Some(("acks", ClientType::Producer))),
+            ("A->B.producer.override.acks", Some(("acks", ClientType::Producer))),
+            ("A->B.source.consumer.max.poll.records", Some(("max.poll.records", ClientType::Consumer))),
+            ("A.admin.retries", Some(("retries", ClientType::Admin))),
             ("B.producer.override.acks", None),
             ("A->B.target.producer.override.acks", None),
             ("producer.acks", None),

@@ -14,7 +14,7 @@ use crate::{
         text::join_and,
         version::{Version, VersionSet, release},
     },
-    kafka::{Client, KeyId, key},
+    kafka::{ClientType, KeyId, key},
     model::framework::{Framework, FrameworkConfig},
 };
 
@@ -85,16 +85,16 @@ fn intended_keys(parts: &KeyParts<'_>, (source, target): (&str, &str), version: 
         parts.client.or_else(|| sole_client_for_key(key)).filter(|client| key.is_known_to(*client))
     });
     let (client, cluster, side, flow_prefix) = match client {
-        Some(client @ Client::Producer) => (client, target, "target", "producer.override."),
-        Some(client @ Client::Consumer) => (client, source, "source", "consumer."),
-        Some(Client::Admin) if parts.scope == MirrorKeyScope::File => {
+        Some(client @ ClientType::Producer) => (client, target, "target", "producer.override."),
+        Some(client @ ClientType::Consumer) => (client, source, "source", "consumer."),
+        Some(ClientType::Admin) if parts.scope == MirrorKeyScope::File => {
             return [source, target].map(|cluster| format!("{cluster}.admin.{name}")).into();
         }
         _ => return Vec::new(),
     };
 
     // `MirrorMakerConfig.connectorBaseConfig` passes on a cluster's consumer settings from 2.8.0.
-    let reads_cluster = client == Client::Producer || version >= release!("2.8.0");
+    let reads_cluster = client == ClientType::Producer || version >= release!("2.8.0");
     // A setting for a cluster's clients is correct, if only for the internal topics.
     let is_correct = reads_cluster && parts.client.is_some() && !parts.is_override;
     let is_intended = match parts.scope {
@@ -113,8 +113,8 @@ fn intended_keys(parts: &KeyParts<'_>, (source, target): (&str, &str), version: 
 
 /// Returns the client (producer or consumer) that an unprefixed key is specific to, or `None` if the key is
 /// shared.
-fn sole_client_for_key(key: KeyId) -> Option<Client> {
-    let is_shared = key.is_known_to(Client::Admin)
+fn sole_client_for_key(key: KeyId) -> Option<ClientType> {
+    let is_shared = key.is_known_to(ClientType::Admin)
         || key == key::INTERCEPTOR_CLASSES
         || Framework::Distributed.has_key(key.name());
     (!is_shared).then(|| key.producer_or_consumer())
