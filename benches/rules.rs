@@ -23,7 +23,7 @@ fn main() {
     let document = parse();
     print("classifying", microseconds_per_call(|| drop(black_box(classify(&document)))));
     let classification = classify(&document);
-    let file = File { id: FileId(0), part: 0, document: &document, classification: &classification };
+    let file = File { id: FileId(0), parsed: &document, classification: &classification };
     let options = Options::default();
     let rules =
         |releases: VersionSet| microseconds_per_call(|| drop(black_box(check(&file, releases, &options))));

@@ -66,7 +66,7 @@ mod workspace;
 pub use analysis::{finding, fix, report};
 pub use base::{source, version, vfs};
 pub use engine::lint;
-pub use input::document;
+pub use input::{client, document};
 pub use model::effective;
 
 // The tests and benchmarks use these modules.

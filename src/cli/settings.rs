@@ -20,7 +20,7 @@ use crate::{
         files::{self, Input},
         load_clients, why_not_found,
     },
-    input::{document::Document, reader},
+    input::{client::Client, reader},
     kafka::{KeyId, Role},
     model::classify::{Classification, Kind},
     render::{escaped, table},
@@ -84,7 +84,8 @@ impl LoadedClients {
         let mut loaded = Self::default();
         for (task, file) in load_clients(lookup, vec![input.clone()], &mut NoNotices)?.0 {
             let classification = task.classify(&file);
-            for (part, of_part) in classification.zip_parts(&file).filter(|(_, of_part)| of_part.is_checked())
+            for (part, of_part) in
+                classification.zip_clients(&file).filter(|(_, of_part)| of_part.is_checked())
             {
                 let release = describe_release(&task.applied.releases_for(part), &task.applied);
                 loaded.clients.push(format!("{}\n  release: {}", describe_client(part, of_part), release[0]));
@@ -111,7 +112,7 @@ fn describe_release(release: &ReleaseSelection, applied: &FileSettings) -> [Stri
 }
 
 /// Returns the name, the prefixes and the layers of a client.
-fn describe_client(client: &Document, classification: &Classification) -> String {
+fn describe_client(client: &Client, classification: &Classification) -> String {
     let title = client.title().map(|title| format!(" ({title})")).unwrap_or_default();
 
     let settings = classification.views.iter().flat_map(|view| view.settings(client));
@@ -120,7 +121,7 @@ fn describe_client(client: &Document, classification: &Classification) -> String
         Some(if length == 0 { "none" } else { &entry.raw_key()[..length] })
     });
 
-    let mut layers: Vec<_> = match (client.declared(), client.client()) {
+    let mut layers: Vec<_> = match (client.declared(), client.layered()) {
         (Some(declared), _) => declared.files.iter().map(|layer| layer.file.name()).collect(),
         (_, Some(layered)) => {
             layered.settings().filter_map(|setting| Some(setting.location()?.source().name())).collect()

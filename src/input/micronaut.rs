@@ -6,17 +6,17 @@
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use crate::{
-    base::rule_id,
-    base::sort::group_by_key,
-    base::source::Source,
-    input::client::{Caveat, LayerSetting, LayerValue, Problem},
-    input::config_source::{
-        AppFramework, BoundClients, ClientDraft, ConfigDialect, ConfigFile, Environment, LaunchContext,
-        Level, PROFILE_SETS, Property, PropertyDefinition, PropertySource, Versions, framework_defaults,
-        is_for_other_role, relaxed_name,
+    base::{rule_id, sort::group_by_key, source::Source},
+    input::{
+        client::{Caveat, Host, LayerSetting, LayerValue, Problem},
+        config_source::{
+            AppFramework, BoundClients, ClientDraft, ConfigDialect, ConfigFile, Environment, LaunchContext,
+            Level, PROFILE_SETS, Property, PropertyDefinition, PropertySource, Versions, framework_defaults,
+            is_for_other_role, relaxed_name,
+        },
+        document::{ClientKind, FrameworkDefault},
+        yaml::Shape,
     },
-    input::document::{ClientKind, FrameworkDefault, Host},
-    input::yaml::Shape,
     kafka::KeyId,
 };
 

@@ -1,13 +1,13 @@
 //! Turns files into clients: the parser for each syntax, the layout of the repository, and the assemblers that combine
 //! the files of an application, a container or a module.
 //!
-//! The input is the bytes of a project's files. The output is a `Document` for each file, with the file's clients as
-//! its parts. Read `reader/mod.rs` first, which chooses the parser. `reader/assemblers.rs` lists the assemblers.
+//! The input is the bytes of a project's files. The output is a `ParsedFile` for each file, with its
+//! clients. Read `reader/mod.rs` first, which chooses the parser. `reader/assemblers.rs` lists the assemblers.
 
 pub(crate) mod application;
 pub(crate) mod assembly;
 pub(crate) mod camel;
-pub(crate) mod client;
+pub mod client;
 #[cfg(feature = "tree-sitter")]
 pub(crate) mod code;
 pub(crate) mod config_source;

@@ -4,11 +4,12 @@ use std::{io, path::Path, sync::Arc};
 
 use super::workspace::OpenDocument;
 use crate::{
-    base::source::slash_path,
-    base::vfs::{DirEntry, FileKind, FileSystem, Memory},
+    base::{
+        source::slash_path,
+        vfs::{DirEntry, FileKind, FileSystem, Memory},
+    },
     engine::lint::{FileSettings, NoNotices, ReleaseSelection, SingleFile, Task},
-    input::document::Document,
-    input::reader::is_source_code,
+    input::{client::ParsedFile, reader::is_source_code},
     model::resolve::ClientConfig,
     workspace::build_files::is_build_file,
 };
@@ -16,7 +17,7 @@ use crate::{
 pub(super) struct DocumentClients {
     /// The project settings that apply to the document.
     pub(super) project_settings: Arc<FileSettings>,
-    files: Vec<(Arc<Task>, Arc<Document>)>,
+    files: Vec<(Arc<Task>, Arc<ParsedFile>)>,
 }
 
 impl DocumentClients {

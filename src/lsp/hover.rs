@@ -6,12 +6,12 @@ use super::{clients::DocumentClients, key_info::KeyInfo, markup::Markup, workspa
 use crate::{
     analysis::report::Secrets,
     base::version::{Version, VersionSet},
-    input::client::{FileSpan, LayeredClient},
-    input::document::Document,
-    input::spring::PropertyDescription,
+    input::{
+        client::{Client, FileSpan, LayeredClient},
+        spring::PropertyDescription,
+    },
     kafka::{HIDDEN, KeyId, is_public_setting, redacted},
-    model::effective::SetBy,
-    model::resolve::ClientConfig,
+    model::{effective::SetBy, resolve::ClientConfig},
     render::{self, effective::ClientOfFile},
 };
 
@@ -33,7 +33,7 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
     let mut all_releases = VersionSet::NONE;
     for (config, releases) in clients.configs() {
         for target in targets_at(document, config.document, position) {
-            let secrets = Secrets::of(config.document);
+            let secrets = Secrets::of_client(config.document);
             for version in releases.clients.iter() {
                 page.add_target(&config, &target, version, &secrets);
             }
@@ -68,12 +68,12 @@ struct HoverTarget<'a> {
 /// Returns the client's settings at `position`, including those that a higher layer overrides.
 fn targets_at<'a>(
     document: OpenDocument<'_>,
-    client: &'a Document,
+    client: &'a Client,
     position: Position,
 ) -> Vec<HoverTarget<'a>> {
     let mut locations: Vec<(&str, &str, FileSpan)> =
         client.entries().map(|entry| (entry.key, entry.raw_key(), entry.into())).collect();
-    for setting in client.client().into_iter().flat_map(LayeredClient::settings) {
+    for setting in client.layered().into_iter().flat_map(LayeredClient::settings) {
         if let Some(at) = setting.location() {
             let anchors = at.via.iter().cloned().chain([at.entry().into()]);
             locations.extend(anchors.map(|anchor| (&*setting.key, &*at.raw_key, anchor)));

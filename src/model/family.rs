@@ -4,12 +4,14 @@
 
 use crate::{
     base::version::Family,
-    input::client::{ClientLibrary, LayeredClient, attach},
-    input::document::{Document, Entry, Syntax},
-    input::librdkafka::{Section, dotnet, kcat, plain},
-    input::properties::has_sections,
+    input::{
+        client::{Client, ClientEntry, ClientLibrary, LayeredClient, ParsedFile, attach, flatten_alone},
+        document::Syntax,
+        librdkafka::{Section, dotnet, kcat, plain},
+        properties::has_sections,
+    },
     kafka::{KeyId, Role},
-    model::classify::{Classification, Dialect, Kind, classify},
+    model::classify::{Classification, Dialect, Kind, classify_client},
 };
 
 /// librdkafka properties that are also used by brokers, the Scala clients or other programs.
@@ -45,18 +47,21 @@ impl FamilyHints<'_> {
     /// client.
     pub(crate) fn apply(
         &self,
-        document: &Document,
+        document: &ParsedFile,
         mut finish: impl FnMut(&mut LayeredClient),
-    ) -> Option<Document> {
+    ) -> Option<ParsedFile> {
         if self.role.is_some_and(|role| !Kind::Role(role).is_client()) {
             return None;
         }
 
-        let is_nested = matches!(document.syntax(), Syntax::Json | Syntax::Yaml) && !document.is_part();
+        let is_nested =
+            matches!(document.syntax(), Syntax::Json | Syntax::Yaml) && !document.whole().is_part();
         let mut clients = if is_nested {
             self.clients_in_nested_document(document)
+        } else if document.parts().is_empty() {
+            self.clients_in_flat_document(document.whole())
         } else {
-            self.clients_in_flat_document(document)
+            Vec::new()
         };
         let mut replacements: Vec<Vec<LayeredClient>> =
             document.parts().iter().map(|part| self.clients_in_flat_document(part)).collect();
@@ -71,23 +76,23 @@ impl FamilyHints<'_> {
         }
 
         // Parts refer to each other by index, so each is replaced by exactly one.
-        let mut replacements = replacements.into_iter();
-        let replaced = document.copy().with_each_part(|part| {
-            let mut part_clients = replacements.next().unwrap_or_default().into_iter();
-            let Some(first) = part_clients.next() else { return vec![part] };
-            clients.extend(part_clients);
-            attach(part, vec![first]).into_parts()
-        });
-        Some(attach(replaced, clients))
+        let mut parts = document.parts().to_vec();
+        for (part, replacements) in parts.iter_mut().zip(replacements) {
+            let mut replacements = replacements.into_iter();
+            if let Some(first) = replacements.next() {
+                *part = flatten_alone(part, first);
+            }
+            clients.extend(replacements);
+        }
+        Some(attach(document.with_parts(parts), clients))
     }
 
     /// Finds the non-Java clients in a properties or INI file, or in a sub-document whose client kind is
     /// unknown.
-    fn clients_in_flat_document(&self, document: &Document) -> Vec<LayeredClient> {
-        let is_plain = document.parts().is_empty()
-            && document.client_kind().is_none()
+    fn clients_in_flat_document(&self, document: &Client) -> Vec<LayeredClient> {
+        let is_plain = document.client_kind().is_none()
             && document.declared().is_none()
-            && document.client().is_none_or(LayeredClient::is_plain);
+            && document.layered().is_none_or(LayeredClient::is_plain);
         if !is_plain {
             return Vec::new();
         }
@@ -107,13 +112,13 @@ impl FamilyHints<'_> {
         }
     }
 
-    fn detect_library(&self, document: &Document) -> Option<ClientLibrary> {
+    fn detect_library(&self, document: &Client) -> Option<ClientLibrary> {
         let keys = || document.entries().map(|entry| entry.key);
         let is_forced = self.is_named && self.role.is_some() && document.gaps().is_empty();
         let is_ini_of =
             |family| is_ini(document) && configures_client(&Section::from_whole_file(document), family);
         let java_sections = || {
-            (has_separate_sections(document) && is_plain_client(&classify(document)))
+            (has_separate_sections(document) && is_plain_client(&classify_client(document)))
                 .then_some(ClientLibrary::Java)
         };
 
@@ -128,7 +133,7 @@ impl FamilyHints<'_> {
             Some(family) if is_forced || is_ini_of(family) => return Some(family.into()),
             Some(family) => {
                 let has_keys = configures_client(&Section::from_whole_file(document), family);
-                let classification = classify(document);
+                let classification = classify_client(document);
                 let is_open = has_keys && classification.kind == Kind::NotKafka && self.is_named;
                 return (is_open || is_plain_client(&classification)).then_some(family.into());
             }
@@ -154,7 +159,7 @@ impl FamilyHints<'_> {
         if !(has_librdkafka_key || has_rdkafka_name || is_likely) {
             return java_sections();
         }
-        let classification = classify(document);
+        let classification = classify_client(document);
         if !is_plain_client(&classification) {
             return None;
         }
@@ -168,29 +173,30 @@ impl FamilyHints<'_> {
         (is_likely && !has_java_key() && !classification.is_scala).then_some(ClientLibrary::LibrdkafkaOrJava)
     }
 
-    fn clients_in_nested_document(&self, document: &Document) -> Vec<LayeredClient> {
-        let is_dotnet = dotnet::is_appsettings_name(document.file_name());
+    fn clients_in_nested_document(&self, document: &ParsedFile) -> Vec<LayeredClient> {
+        let is_dotnet = dotnet::is_appsettings_name(document.whole().file_name());
         let is_candidate = || {
-            may_configure_librdkafka(document)
-                && document.parts().iter().all(|part| part.client().is_none_or(LayeredClient::is_plain))
-                && !document.has_parse_error()
+            may_configure_librdkafka(document.whole())
+                && document.parts().iter().all(|part| part.layered().is_none_or(LayeredClient::is_plain))
+                && !document.document().has_parse_error()
         };
         if !is_dotnet && (self.requested == Some(Family::Java) || !is_candidate()) {
             return Vec::new();
         }
 
-        let client = |section: &Section<'_>| match self.detect_map_library(section, document, is_dotnet) {
-            Some(library) => Some(self.build_client(section, library)),
-            None if is_dotnet => dotnet::client(section),
-            None => None,
-        };
+        let client =
+            |section: &Section<'_>| match self.detect_map_library(section, document.whole(), is_dotnet) {
+                Some(library) => Some(self.build_client(section, library)),
+                None if is_dotnet => dotnet::client(section),
+                None => None,
+            };
         Section::from_maps(document).iter().filter_map(client).collect()
     }
 
     fn detect_map_library(
         &self,
         section: &Section<'_>,
-        document: &Document,
+        document: &Client,
         is_dotnet: bool,
     ) -> Option<ClientLibrary> {
         let count = |test: fn(&str) -> bool| section.keys().filter(|key| test(key)).count();
@@ -218,12 +224,12 @@ impl FamilyHints<'_> {
 
 /// Whether a properties file looks like librdkafka configuration only because of its keys, not its name or
 /// format.
-pub(crate) fn is_librdkafka_by_keys_alone(document: &Document, classification: &Classification) -> bool {
-    let name = document.file_name();
+pub(crate) fn is_librdkafka_by_keys_alone(document: &ParsedFile, classification: &Classification) -> bool {
+    let name = document.whole().file_name();
     classification.kind == Kind::Dialect(Dialect::Librdkafka)
         && document.syntax() == Syntax::Properties
         && document.parts().is_empty()
-        && !(mentions_rdkafka(name) || kcat::is_config_name(name) || is_ini(document))
+        && !(mentions_rdkafka(name) || kcat::is_config_name(name) || is_ini(document.whole()))
 }
 
 fn mentions_rdkafka(name: &str) -> bool {
@@ -231,7 +237,7 @@ fn mentions_rdkafka(name: &str) -> bool {
 }
 
 /// Whether the document could configure librdkafka. This cheap test rules out most files before any look-up.
-pub(crate) fn may_configure_librdkafka(document: &Document) -> bool {
+pub(crate) fn may_configure_librdkafka(document: &Client) -> bool {
     let is_dotnet = dotnet::is_appsettings_name(document.file_name());
     document.entries().any(|entry| {
         is_dotnet || document.source().borrowed_text(entry.key_span).is_some_and(is_librdkafka_property)
@@ -249,17 +255,17 @@ fn configures_client(section: &Section<'_>, family: Family) -> bool {
     section.keys().any(|key| !is_generic(key) && KeyId::named_in(family, key).is_some())
 }
 
-fn is_ini(document: &Document) -> bool {
+fn is_ini(document: &Client) -> bool {
     has_extension(document, "ini")
-        || (has_separate_sections(document) && is_plain_client(&classify(document)))
+        || (has_separate_sections(document) && is_plain_client(&classify_client(document)))
 }
 
 /// Whether the file has sections that are read separately. Java merges the sections of a `.properties` file.
-fn has_separate_sections(document: &Document) -> bool {
-    !has_extension(document, "properties") && has_sections(document)
+fn has_separate_sections(document: &Client) -> bool {
+    !has_extension(document, "properties") && has_sections(document.entries().map(|entry| entry.written()))
 }
 
-fn has_extension(document: &Document, extension: &str) -> bool {
+fn has_extension(document: &Client, extension: &str) -> bool {
     document.file_name().split('.').skip(1).any(|segment| segment.eq_ignore_ascii_case(extension))
 }
 
@@ -274,7 +280,7 @@ fn is_librdkafka_only_key(key: &str) -> bool {
 
 /// Whether only the Java client accepts an entry. Python's serializing clients also take the four serializer keys,
 /// but only Java needs a package in their values.
-fn needs_java(entry: Entry<'_>) -> bool {
+fn needs_java(entry: ClientEntry<'_>) -> bool {
     is_java_only_key(entry.key) && (!entry.key.ends_with("serializer") || entry.marked_value().contains('.'))
 }
 

@@ -4,8 +4,10 @@ use std::cell::OnceCell;
 
 use crate::{
     analysis::report::Secrets,
-    input::document::Document,
-    input::reader::{is_source_code, read},
+    input::{
+        client::Client,
+        reader::{is_source_code, read},
+    },
     kafka::KeyId,
     model::effective::{Effective, Refusal},
 };
@@ -13,12 +15,12 @@ use crate::{
 /// Redacts secrets in one client's keys. The document is scanned for secrets lazily, at the first key that no
 /// library defines.
 pub(super) struct KeyFilter<'a> {
-    document: &'a Document,
+    document: &'a Client,
     secrets: OnceCell<Secrets>,
 }
 
 impl<'a> KeyFilter<'a> {
-    pub(super) fn new(document: &'a Document) -> Self {
+    pub(super) fn new(document: &'a Client) -> Self {
         Self { document, secrets: OnceCell::new() }
     }
 
@@ -27,7 +29,7 @@ impl<'a> KeyFilter<'a> {
         if is_known(key) {
             return key.to_owned();
         }
-        self.secrets.get_or_init(|| Secrets::of(self.document)).scrub(key).into_owned()
+        self.secrets.get_or_init(|| Secrets::of_client(self.document)).scrub(key).into_owned()
     }
 
     /// Returns the key that prevents the client from starting, with secrets hidden.

@@ -4,13 +4,17 @@ use std::io::{self, Write};
 
 use super::{TextStyle, check::Format, write_topic};
 use crate::{
-    analysis::finding::Finding,
-    analysis::report::{Report, Secrets},
-    analysis::symptom::{Audience, Diagnosis, ErrorCode, Symptom, is_spelling_of},
-    base::sort::sorted_unique,
-    base::source::escaped,
-    base::version::{Family, VersionSet},
-    input::document::Document,
+    analysis::{
+        finding::Finding,
+        report::{Report, Secrets},
+        symptom::{Audience, Diagnosis, ErrorCode, Symptom, is_spelling_of},
+    },
+    base::{
+        sort::sorted_unique,
+        source::escaped,
+        version::{Family, VersionSet},
+    },
+    input::client::Client,
     kafka::{DeliveryGuarantee, KeyId, is_public_setting},
 };
 
@@ -133,7 +137,7 @@ pub(crate) fn write_library_names(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let parts = report.files.iter().flat_map(|file| file.document.parts());
-    let families: Vec<_> = parts.map(Document::family).collect();
+    let families: Vec<_> = parts.map(Client::family).collect();
     let lines =
         Family::ALL.iter().filter(|family| family.is_go() && families.contains(family)).flat_map(|family| {
             symptom.settings.iter().filter_map(move |name| {
@@ -170,7 +174,7 @@ pub(crate) fn written_settings(names: &[String], report: &Report) -> Vec<(String
     let mut lines = Vec::new();
     for document in report.files.iter().map(|file| &*file.document) {
         let secrets = Secrets::of(document);
-        for entry in document.parts().iter().chain([document]).flat_map(Document::entries) {
+        for entry in document.parts().iter().chain([document.whole()]).flat_map(Client::entries) {
             let matches = |key: &&String| is_spelling_of(entry.key, key);
             let Some(key) = names.iter().find(matches) else {
                 continue;

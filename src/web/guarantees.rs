@@ -10,7 +10,7 @@ use crate::{
     },
     base::source::escaped,
     engine::lint::{Context, Task},
-    input::document::Document,
+    input::client::ParsedFile,
     kafka::Role,
 };
 
@@ -36,15 +36,15 @@ struct GuaranteeCell {
 }
 
 /// Lists the guarantees of each producer and consumer in a file.
-pub(super) fn list(task: &Task, document: &Document) -> Vec<ClientGuarantees> {
+pub(super) fn list(task: &Task, document: &ParsedFile) -> Vec<ClientGuarantees> {
     let classification = task.classify(document);
     if !classification.is_checked() || document.is_skipped() {
         return Vec::new();
     }
-    let file = File { id: FileId(0), part: 0, document, classification: &classification };
+    let file = File { id: FileId(0), parsed: document, classification: &classification };
     let target = CheckTarget {
         is_role_given: task.applied.role.is_some(),
-        ..CheckTarget::new(&file, task.applied.clients)
+        ..CheckTarget::new(file, task.applied.clients)
     };
     list_clients(&target, &Context::default().options(task), RowDetail::Guarantees)
         .into_iter()

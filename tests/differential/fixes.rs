@@ -49,7 +49,7 @@ fn fixed(scenario: &Scenario, version: Version) -> Option<Scenario> {
     let document = Arc::new(read(Source::new("client.properties", text.into_bytes())));
     let lint = |document: &Document| {
         let classification = classify_as(document, scenario.role, "the scenario says so");
-        let file = File { id: FileId(0), part: 0, document, classification: &classification };
+        let file = File { id: FileId(0), parsed: document, classification: &classification };
         check(&file, VersionSet::one(version), &Options { complete: true, ..Options::default() })
     };
     let result = fix_until_stable(&document, &lint(&document), FixLevel::All, lint);

@@ -35,7 +35,7 @@ fn correct_files_have_no_warnings_or_errors() {
             let document = read(Source::new(name, content.as_bytes().to_vec()));
             let classification = classify(&document);
             let (file, options) = (
-                File { id: FileId(0), part: 0, document: &document, classification: &classification },
+                File { id: FileId(0), parsed: &document, classification: &classification },
                 Options::default(),
             );
             let (findings, _) = suppress::apply(&file, clients, &options, check(&file, clients, &options));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use ackward::{
     classify::classify_as,
-    document::Document,
+    client::ParsedFile,
     finding::{FileId, Finding},
     fix::{FixLevel, apply_edits, fix_until_stable},
     kafka::Role,
@@ -54,7 +54,8 @@ fn finding(rule: &'static str, at: usize) -> Finding {
 /// without a span.
 fn fake_findings(source: &Source) -> Vec<Finding> {
     let document = read(source.clone());
-    let offsets = document.entries().flat_map(|entry| entry.value_span.start..entry.value_span.end);
+    let offsets =
+        document.document().entries().flat_map(|entry| entry.value_span.start..entry.value_span.end);
     let found = offsets.filter_map(|at| match source.bytes()[at] {
         b'1' => Some(finding(R, at)),
         b'2' => Some(finding(S, at)),
@@ -70,7 +71,7 @@ fn apply_suppressions(source: &Source, found: Vec<Finding>) -> (Vec<Finding>, Ve
     let mut options = Options::default();
     options.rules.set(rule(DISABLED_RULE).unwrap(), false);
     apply(
-        &File { id: FileId(0), part: 0, document: &document, classification: &classification },
+        &File { id: FileId(0), parsed: &document, classification: &classification },
         VersionSet::ALL,
         &options,
         found,
@@ -131,7 +132,7 @@ fn comment_at_a_related_location_suppresses_the_finding() {
     let source = source(expand_aliases("# ackward: ignore[r] x\na=b\nc=1\n"));
     for (file, reported) in [(FileId(0), 0), (FileId(1), 2)] {
         let mut found = fake_findings(&source);
-        found[0].related.push(made_up::related(file, read(source.clone()).entry(0).span(), ""));
+        found[0].related.push(made_up::related(file, read(source.clone()).document().entry(0).span(), ""));
         assert_eq!(apply_suppressions(&source, found).0.len(), reported);
     }
 }
@@ -146,7 +147,7 @@ fn fix_removes_unused_suppressions() {
         ("# ackward: ignore[r,s] x\na=1\n", "# ackward: ignore[r] x\na=1\n"),
     ] {
         let lint =
-            |document: &Document| apply_suppressions(document.source(), fake_findings(document.source())).0;
+            |document: &ParsedFile| apply_suppressions(document.source(), fake_findings(document.source())).0;
         let document = Arc::new(read(source(expand_aliases(before))));
         let settled = fix_until_stable(&document, &lint(&document), FixLevel::Safe, lint);
         assert_eq!(
@@ -159,7 +160,7 @@ fn fix_removes_unused_suppressions() {
 
 /// Returns the source with a suppression comment added for every finding.
 fn add_suppressions(source: &Source, reason: &str) -> Source {
-    let edits = add(FileId(0), &read(source.clone()), &fake_findings(source), reason);
+    let edits = add(FileId(0), read(source.clone()).document(), &fake_findings(source), reason);
     Source::new(source.name(), apply_edits(source, &edits).unwrap_or_else(|| source.bytes().to_vec()))
 }
 
@@ -199,7 +200,7 @@ proptest! {
         let after = add_suppressions(&before, "because");
         let pairs = |source: &Source| {
             let document = read(source.clone());
-            document.entries().map(|entry| (entry.key.to_owned(), entry.marked_value().to_owned())).collect::<Vec<_>>()
+            document.document().entries().map(|entry| (entry.key.to_owned(), entry.marked_value().to_owned())).collect::<Vec<_>>()
         };
         prop_assert_eq!(pairs(&before), pairs(&after));
         let (reported, _) = apply_suppressions(&after, fake_findings(&after));

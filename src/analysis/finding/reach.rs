@@ -8,10 +8,7 @@ use sha2::{Digest, Sha256};
 
 use crate::{
     base::stage::Stage,
-    input::{
-        client::DeclaredInstance,
-        document::{Document, Host},
-    },
+    input::client::{Client, DeclaredInstance, Host},
     kafka::is_public_setting,
 };
 
@@ -69,16 +66,14 @@ impl Causes {
 
 impl AffectedClients {
     /// Computes the scope of a finding that affects `clients`.
-    pub(crate) fn of<'a>(clients: impl Iterator<Item = &'a Document>) -> Self {
+    pub(crate) fn of<'a>(clients: impl Iterator<Item = &'a Client>) -> Self {
         let mut reach = Self::default();
         let mut needs_profile = true;
         for document in clients {
-            needs_profile &= document.profile(None).is_some();
-            reach
-                .profiles
-                .extend(document.profile(None).iter().flat_map(|list| list.split(',')).map(Into::into));
+            needs_profile &= document.profile().is_some();
+            reach.profiles.extend(document.profile().iter().flat_map(|list| list.split(',')).map(Into::into));
 
-            let Some(client) = document.client() else { continue };
+            let Some(client) = document.layered() else { continue };
             reach.profiles.extend(client.application.profiles.active.iter().cloned());
             reach.except_profiles.extend(client.application.profiles.known.iter().cloned());
             if let Some(declared) = &client.declared {
@@ -112,13 +107,13 @@ impl AffectedClients {
     }
 
     /// Limits the scope to the names of `clients`, if each has one.
-    pub(crate) fn with_names<'a>(self, clients: impl Iterator<Item = &'a Document>) -> Self {
+    pub(crate) fn with_names<'a>(self, clients: impl Iterator<Item = &'a Client>) -> Self {
         let names: Option<_> = clients.map(|client| name_in_settings(client).map(str::to_owned)).collect();
         Self { clients: names.unwrap_or_default(), ..self }
     }
 
     /// Limits the scope to rendered environments, if there are any, and to the values of `keys` in `client`.
-    pub(crate) fn in_environments(mut self, names: Vec<String>, keys: &[String], client: &Document) -> Self {
+    pub(crate) fn in_environments(mut self, names: Vec<String>, keys: &[String], client: &Client) -> Self {
         if names.is_empty() {
             return self;
         }
@@ -247,14 +242,14 @@ impl NamesInUse<'_> {
 }
 
 /// Returns the name of the function that creates a client, if the client is defined in source code.
-pub(in crate::analysis) fn creating_function(part: &Document) -> Option<&str> {
-    let client = part.client()?;
+pub(in crate::analysis) fn creating_function(part: &Client) -> Option<&str> {
+    let client = part.layered()?;
     if Host::of(part) == Some(Host::Code) { client.name.as_deref() } else { None }
 }
 
 /// Returns the name that settings give a client. It is the same in every container that runs the client.
-pub(in crate::analysis) fn name_in_settings(part: &Document) -> Option<&str> {
-    let client = part.client()?;
+pub(in crate::analysis) fn name_in_settings(part: &Client) -> Option<&str> {
+    let client = part.layered()?;
     if Host::of(part) == Some(Host::Code) { None } else { client.name_in_every_container() }
 }
 

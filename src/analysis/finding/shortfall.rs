@@ -3,10 +3,9 @@
 use super::clients::ClientKey;
 use crate::{
     base::source::Span,
-    input::document::{Document, describe_environments},
+    input::{client::Client, document::describe_environments},
     kafka::KeyId,
-    model::effective::Setting,
-    model::framework::SET_BY_WORKER,
+    model::{effective::Setting, framework::SET_BY_WORKER},
 };
 
 /// Describes how a client falls short of a requirement, or of its own guarantees at the base revision.
@@ -100,11 +99,11 @@ impl Shortfall {
     }
 
     /// Adds the service, the profile and the rendered environments to the name of the client.
-    pub(crate) fn qualify_client(&mut self, part: &Document, environments: &[String], scope: Option<String>) {
+    pub(crate) fn qualify_client(&mut self, part: &Client, environments: &[String], scope: Option<String>) {
         self.environments = environments.into();
         self.scope.clone_from(&scope);
         let environments = (!environments.is_empty()).then(|| describe_environments(environments));
-        let profile = part.profile(None).map(|profile| format!("profile {profile}"));
+        let profile = part.profile().map(|profile| format!("profile {profile}"));
         let label =
             profile.into_iter().chain(environments).reduce(|profile, names| format!("{profile}, {names}"));
         if let (Some(unmet), Some(names)) =

@@ -21,7 +21,11 @@ pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 pub use self::write::{WriteError, write_new, write_over};
 #[cfg(feature = "system")]
 pub(crate) use self::write::{create_new, lock_directories, require_replaceable, write_report};
-use crate::{analysis::finding::Finding, base::source::Source, input::document::Document, input::reader};
+use crate::{
+    analysis::finding::Finding,
+    base::source::Source,
+    input::{client::ParsedFile, reader},
+};
 
 /// The maximum number of fix rounds, after which the fixes are assumed to undo each other. Each round applies
 /// at least one fix, and only conflicting fixes need another round.
@@ -32,7 +36,7 @@ const MAX_ROUNDS: usize = 100;
 #[non_exhaustive]
 pub struct FixedDocument {
     /// The final document, which is the original if nothing was fixed.
-    pub document: Arc<Document>,
+    pub document: Arc<ParsedFile>,
     /// The rules whose fixes were applied, one for each fix.
     pub applied: Vec<&'static str>,
     /// The rules whose fixes undo each other. If there are any, the document is unchanged.
@@ -42,10 +46,10 @@ pub struct FixedDocument {
 /// Applies the fixes of `findings` to a document, whose id must be `FileId(0)`, and lints it again until no
 /// fix is left. If a fix would change an unrelated setting, the document is returned unchanged.
 pub fn fix_until_stable(
-    document: &Arc<Document>,
+    document: &Arc<ParsedFile>,
     findings: &[Finding],
     level: FixLevel,
-    lint: impl FnMut(&Document) -> Vec<Finding>,
+    lint: impl FnMut(&ParsedFile) -> Vec<Finding>,
 ) -> FixedDocument {
     try_fix_until_stable(document, findings, level, lint).unwrap_or_else(|_| FixedDocument {
         document: Arc::clone(document),
@@ -56,10 +60,10 @@ pub fn fix_until_stable(
 
 /// Like [`fix_until_stable`], but returns the reason if the fixes were rejected.
 pub(crate) fn try_fix_until_stable(
-    document: &Arc<Document>,
+    document: &Arc<ParsedFile>,
     findings: &[Finding],
     level: FixLevel,
-    mut lint: impl FnMut(&Document) -> Vec<Finding>,
+    mut lint: impl FnMut(&ParsedFile) -> Vec<Finding>,
 ) -> Result<FixedDocument, SideEffect> {
     let mut findings = Cow::Borrowed(findings);
     let mut current = Arc::clone(document);
@@ -94,7 +98,7 @@ mod tests {
     /// Fixes `text` with a fake linter that replaces the whole file with the result of `replacement`, if
     /// there is one.
     fn fix_with(text: &str, replacement: impl Fn(&str) -> Option<&'static str>) -> FixedDocument {
-        let lint = |document: &Document| {
+        let lint = |document: &ParsedFile| {
             let text = document.source().text(Span::new(0, document.source().bytes().len()));
             let edit = |new| finding("r", true, &[(0..text.len(), new)]);
             replacement(&text).map(edit).into_iter().collect::<Vec<_>>()

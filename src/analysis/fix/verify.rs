@@ -6,10 +6,13 @@ use super::{edits::FixLevel, references::References};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     base::source::Span,
-    input::config_source::is_yaml,
-    input::document::{Document, Entry, SyntaxKind},
-    input::reader,
-    input::yaml::{self, UsedAnchors},
+    input::{
+        client::ParsedFile,
+        config_source::is_yaml,
+        document::{Entry, SyntaxKind},
+        reader,
+        yaml::{self, UsedAnchors},
+    },
 };
 
 /// An unintended change that causes a set of edits to be rejected.
@@ -37,8 +40,8 @@ pub(crate) enum SideEffect {
 
 /// Verifies one file after the fixes of these findings were applied to it.
 pub(crate) fn verify_fixes(
-    before: &Document,
-    after: &Document,
+    before: &ParsedFile,
+    after: &ParsedFile,
     file: FileId,
     findings: &[Finding],
     level: FixLevel,
@@ -59,12 +62,12 @@ pub(crate) fn verify_fixes(
 /// Checks that `edits` changed only the targeted settings. `reported` are the spans of the findings being
 /// fixed.
 pub(crate) fn verify(
-    before: &Document,
-    after: &Document,
+    before: &ParsedFile,
+    after: &ParsedFile,
     edits: &[&Edit],
     reported: &[Span],
 ) -> Result<(), SideEffect> {
-    let anchors = UsedAnchors::of(before);
+    let anchors = UsedAnchors::of(before.document());
     if let Some(line) = edits.iter().find_map(|edit| anchors.affected_anchor_line(edit.span, &edit.text)) {
         return Err(SideEffect::Anchor(line));
     }
@@ -78,8 +81,8 @@ pub(crate) fn verify(
 
 /// Checks that `edits`, which only insert comments, changed no value and left everything readable.
 pub(crate) fn verify_comments(
-    before: &Document,
-    after: &Document,
+    before: &ParsedFile,
+    after: &ParsedFile,
     edits: &[&Edit],
 ) -> Result<(), SideEffect> {
     let old = before.source();
@@ -99,8 +102,8 @@ pub(crate) fn verify_comments(
 }
 
 fn compare_settings(
-    before: &Document,
-    after: &Document,
+    before: &ParsedFile,
+    after: &ParsedFile,
     edits: &[&Edit],
     reported: &[Span],
 ) -> Result<(), SideEffect> {
@@ -110,7 +113,7 @@ fn compare_settings(
     let targets =
         EditTargets::new(before, edits.iter().map(|edit| edit.span).chain(reported.iter().copied()));
     let mut unmatched: HashMap<_, usize> = HashMap::new();
-    for entry in after.entries() {
+    for entry in after.document().entries() {
         *unmatched.entry(raw_key_value(entry)).or_default() += 1;
     }
     if let Some(offset) = find_reference_to_changed_key(before, after, &targets) {
@@ -118,7 +121,7 @@ fn compare_settings(
     }
     // Each inserted line may be a new setting, and so may each line of a setting that is split.
     let mut allowed: usize = edits.iter().map(|edit| edit.text.lines().count()).sum();
-    for entry in before.entries() {
+    for entry in before.document().entries() {
         if targets.contains(entry) {
             allowed += entry.last_line.saturating_sub(entry.line) + 1;
             continue;
@@ -130,6 +133,7 @@ fn compare_settings(
     }
     // One line can be a setting of several clients, and a repaired file shows settings that were unreadable.
     let added: HashSet<Span> = after
+        .document()
         .entries()
         .filter(|entry| consume_matching_entry(&mut unmatched, *entry))
         .map(|entry| entry.key_span)
@@ -140,12 +144,13 @@ fn compare_settings(
 /// Returns the offset of the first placeholder outside `targets` that refers to an added, changed or removed
 /// key.
 fn find_reference_to_changed_key(
-    before: &Document,
-    after: &Document,
+    before: &ParsedFile,
+    after: &ParsedFile,
     targets: &EditTargets,
 ) -> Option<usize> {
     let references = References::of(before.source());
-    let [old, new] = [before, after].map(|file| file.entries().map(raw_key_value).collect::<HashSet<_>>());
+    let [old, new] =
+        [before, after].map(|file| file.document().entries().map(raw_key_value).collect::<HashSet<_>>());
     old.symmetric_difference(&new)
         .filter_map(|(key, _)| references.first_reference_to(key, &targets.spans))
         .min()
@@ -156,15 +161,15 @@ type RawKeyValue<'a> = (&'a str, Option<&'a [u8]>);
 /// Returns the key and the value of an entry exactly as they appear in the source.
 fn raw_key_value(entry: Entry<'_>) -> RawKeyValue<'_> {
     let Span { start, end } = entry.value_span;
-    (entry.raw_key(), entry.document().source().bytes().get(start..end).map(<[u8]>::trim_ascii))
+    (entry.raw_key(), entry.source().bytes().get(start..end).map(<[u8]>::trim_ascii))
 }
 
 fn consume_matching_entry<'a>(counts: &mut HashMap<RawKeyValue<'a>, usize>, entry: Entry<'a>) -> bool {
     counts.get_mut(&raw_key_value(entry)).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
 }
 
-fn is_invalid(document: &Document) -> bool {
-    document.malformed().is_some() || document.has_parse_error()
+fn is_invalid(document: &ParsedFile) -> bool {
+    document.document().malformed().is_some() || document.document().has_parse_error()
 }
 
 /// The spans of a file that edits are allowed to change.
@@ -174,18 +179,20 @@ struct EditTargets {
 }
 
 impl EditTargets {
-    fn new(document: &Document, spans: impl Iterator<Item = Span>) -> Self {
+    fn new(document: &ParsedFile, spans: impl Iterator<Item = Span>) -> Self {
         let mut spans: Vec<Span> = spans.collect();
         // Restoring a line continuation merges the stray lines after it into the value.
-        for part in std::iter::once(document).chain(document.parts()) {
+        for part in std::iter::once(document.whole()).chain(document.parts()) {
             for problem in part.problems(&|_| false) {
                 let lines = match problem.kind {
                     SyntaxKind::LostContinuation { .. } | SyntaxKind::MissingContinuation { .. } => 1,
                     SyntaxKind::BrokenJaas { strays } => strays.len(),
                     _ => continue,
                 };
-                let first =
-                    part.entry_at(problem.span.start.saturating_sub(1)).map_or(0, |entry| entry.index);
+                let first = part
+                    .document()
+                    .entry_at(problem.span.start.saturating_sub(1))
+                    .map_or(0, |entry| entry.index);
                 spans.extend(part.entries_from(first).take(1 + lines).map(|entry| entry.span()));
             }
         }
@@ -208,7 +215,7 @@ mod tests {
     use super::*;
     use crate::{analysis::fix::edits::tests::finding, base::source::Source};
 
-    fn read(name: &str, text: &str) -> Document {
+    fn read(name: &str, text: &str) -> ParsedFile {
         reader::read(Source::new(name, text.as_bytes().to_vec()))
     }
 

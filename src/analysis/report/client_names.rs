@@ -19,7 +19,7 @@ impl<'a> ClientNames<'a> {
 
         let mut by_file = HashMap::<_, HashSet<_>>::new();
         for part in parts() {
-            let Some(client) = part.client() else { continue };
+            let Some(client) = part.layered() else { continue };
             let Some(name) = name_in_settings(part) else { continue };
             for source in client.sources().chain([part.source()]) {
                 by_file.entry(source.name()).or_default().insert(name);

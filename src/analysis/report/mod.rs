@@ -37,7 +37,10 @@ use crate::{
         source::{Position, Source, Span},
         version::{Version, VersionSet},
     },
-    input::document::{Document, Gap, GapKind},
+    input::{
+        client::ParsedFile,
+        document::{Gap, GapKind},
+    },
     kafka::Role,
     model::classify::Classification,
 };
@@ -116,7 +119,7 @@ impl NotChecked {
 #[non_exhaustive]
 pub struct ReportedFile {
     /// The parsed file.
-    pub document: Arc<Document>,
+    pub document: Arc<ParsedFile>,
     /// The kind of configuration in the file, as named in JSON output.
     pub role: &'static str,
     /// The roles of the clients or the framework that read the file.
@@ -136,7 +139,7 @@ pub struct ReportedFile {
 impl ReportedFile {
     /// Creates the record of a file that is checked against a single release.
     pub(crate) fn new(
-        document: &Arc<Document>,
+        document: &Arc<ParsedFile>,
         classification: &Classification,
         release: Version,
         client_because: &Arc<str>,

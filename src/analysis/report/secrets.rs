@@ -11,11 +11,16 @@ use super::{
 };
 use crate::{
     analysis::finding::{Edit, FileId},
-    base::placeholder,
-    base::source::{Encoding, Source, Span, escaped},
-    input::document::{Document, Entry, Separator, Syntax, UNKNOWN},
-    input::properties::is_jaas_word,
-    input::reader::is_source_code,
+    base::{
+        placeholder,
+        source::{Encoding, Source, Span, escaped},
+    },
+    input::{
+        client::{Client, ClientEntry, ParsedFile},
+        document::{Separator, Syntax, UNKNOWN},
+        properties::is_jaas_word,
+        reader::is_source_code,
+    },
     kafka::{
         HIDDEN, KeyId, is_common_word, is_public_setting, is_secret_key, looks_like_name, secret_in_key,
         secret_parts,
@@ -46,7 +51,7 @@ impl<'a> SecretsCache<'a> {
 
     /// Whether the text of an edit could contain a secret, or a value that is not on the allow list.
     pub(crate) fn could_reveal(&mut self, edit: &Edit) -> bool {
-        let entry = self.report.file(edit.file).document.entry_at(edit.span.start);
+        let entry = self.report.file(edit.file).document.whole().entry_at(edit.span.start);
         let rewrites_private_value = entry.is_some_and(|entry| {
             !edit.span.is_empty()
                 && edit.span.end > entry.value_span.start
@@ -73,20 +78,29 @@ pub(super) const MAX_CACHED_FILES: usize = 64;
 
 impl Secrets {
     /// Finds the secrets in a file, including its comments.
-    pub fn of(document: &Document) -> Self {
+    pub fn of(document: &ParsedFile) -> Self {
         let mut secrets = Self::default();
-        if document.decoded_as_utf16().is_some_and(|decoded| !Self::of(decoded).spans.is_empty()) {
+        if document
+            .whole()
+            .decoded_as_utf16()
+            .is_some_and(|decoded| !Self::of(&decoded.into()).spans.is_empty())
+        {
             // Offsets in the decoded UTF-16 text do not map to the file's bytes, so hide the whole file.
             secrets.spans.push(Span::new(0, document.source().bytes().len()));
             return secrets;
         }
         secrets.scan_entries(document);
-        for comment in document.comments() {
+        for comment in document.whole().comments() {
             secrets.scan_comment(document.source(), comment.span);
         }
         Span::merge_overlapping(&mut secrets.spans);
         secrets.matcher.build_index();
         secrets
+    }
+
+    /// Finds the secrets among the entries of one client, from all of its files.
+    pub(crate) fn of_client(client: &Client) -> Self {
+        Self::of(&client.clone().into())
     }
 
     /// Returns the secret spans that overlap `span`, in order.
@@ -144,7 +158,7 @@ impl Secrets {
         }
     }
 
-    fn scan_entries(&mut self, document: &Document) {
+    fn scan_entries(&mut self, document: &ParsedFile) {
         let is_code = is_source_code(document.source().file_name());
         if !is_code && document.syntax() == Syntax::Properties {
             self.scan_stray_lines(document);
@@ -176,7 +190,7 @@ impl Secrets {
                 self.add(span, text);
 
                 // The secret may also appear elsewhere in its raw source form.
-                let raw = entry.document().text(span);
+                let raw = entry.client().text(span);
                 let is_expression = is_code && !raw.starts_with(['"', '\'']);
                 if raw != text && !is_expression {
                     self.add_text(&raw);
@@ -185,22 +199,22 @@ impl Secrets {
         }
 
         // A value that a secret refers to with a placeholder is a secret too.
-        for entry in document.entries().filter(|entry| referenced.contains(entry.raw_key())) {
+        for entry in document.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
             self.add(entry.value_span, entry.marked_value());
         }
     }
 
     /// Marks the continuation lines of a multi-line secret, such as a pasted PEM key, which the parser reads
     /// as further keys.
-    fn scan_stray_lines(&mut self, document: &Document) {
+    fn scan_stray_lines(&mut self, document: &ParsedFile) {
         // Most files have no line that could continue a secret.
-        if document.entries().all(is_plain_setting) {
+        if document.whole().entries().all(is_plain_setting) {
             return;
         }
 
         let mut follows_secret = false;
         let mut is_unfinished = false;
-        for entry in document.entries() {
+        for entry in document.whole().entries() {
             let is_known = || KeyId::named_in_any_family(entry.key).next().is_some();
             let is_setting_without_sign = || {
                 has_setting_name(entry)
@@ -225,8 +239,8 @@ impl Secrets {
     }
 
     /// Marks the line after a login that ends inside quotes. The parser reads the rest of the password as a key.
-    fn scan_broken_logins(&mut self, document: &Document) {
-        for (entry, next) in document.entries().zip(document.entries().skip(1)) {
+    fn scan_broken_logins(&mut self, document: &ParsedFile) {
+        for (entry, next) in document.whole().entries().zip(document.whole().entries().skip(1)) {
             let is_login = entry.key.contains("jaas") || is_jaas_word(entry.key);
             let ends_in_quotes = || entry.marked_value().matches('"').count() % 2 == 1;
             if is_login && ends_in_quotes() && !is_jaas_word(next.key) && KeyId::named(next.key).is_none() {
@@ -237,11 +251,11 @@ impl Secrets {
 
     /// Marks secrets that follow a custom YAML tag. The tagged value is unknown, but its text may still be a
     /// secret.
-    fn scan_tagged_value(&mut self, entry: Entry<'_>) {
+    fn scan_tagged_value(&mut self, entry: ClientEntry<'_>) {
         if entry.marked_value() != UNKNOWN {
             return;
         }
-        let raw = entry.document().text(entry.value_span);
+        let raw = entry.client().text(entry.value_span);
         let Some((_, argument)) = raw.strip_prefix('!').and_then(|rest| rest.split_once(char::is_whitespace))
         else {
             return;
@@ -254,8 +268,8 @@ impl Secrets {
 
     /// Finds secrets on lines that a stray backslash or quote merged into the previous value. A message that
     /// quotes that value would otherwise leak them.
-    fn scan_joined_lines(&mut self, entry: Entry<'_>) {
-        let source = entry.document().source();
+    fn scan_joined_lines(&mut self, entry: ClientEntry<'_>) {
+        let source = entry.client().source();
         let is_continued = entry.last_line > entry.line && entry.value_span.end <= source.bytes().len();
         if !is_continued
             || is_source_code(source.file_name())
@@ -320,31 +334,31 @@ impl Secrets {
 
 /// Returns the entries of a file as they are spelt in it, followed by the entries that its clients receive
 /// with a different key or value.
-pub(super) fn all_entries(document: &Document) -> impl Iterator<Item = Entry<'_>> {
-    let is_renamed = |entry: &Entry<'_>| {
-        let raw = document.entry_at(entry.key_span.start);
+pub(super) fn all_entries(document: &ParsedFile) -> impl Iterator<Item = ClientEntry<'_>> {
+    let is_renamed = |entry: &ClientEntry<'_>| {
+        let raw = document.whole().entry_at(entry.key_span.start);
         raw.is_none_or(|raw| (raw.key, raw.marked_value()) != (entry.key, entry.marked_value()))
     };
     let parts = document.parts().iter().filter(|part| part.source().name() == document.source().name());
-    document.entries().chain(parts.flat_map(Document::entries).filter(is_renamed))
+    document.whole().entries().chain(parts.flat_map(Client::entries).filter(is_renamed))
 }
 
 /// Returns the names referenced by the `${name}` and `${name:default}` placeholders in an entry's value.
-pub(super) fn placeholder_names(entry: Entry<'_>) -> impl Iterator<Item = &str> {
-    let raw = entry.document().source().borrowed_text(entry.value_span).unwrap_or(entry.marked_value());
+pub(super) fn placeholder_names(entry: ClientEntry<'_>) -> impl Iterator<Item = &str> {
+    let raw = entry.client().source().borrowed_text(entry.value_span).unwrap_or(entry.marked_value());
     placeholder::names(raw)
 }
 
 /// Whether an entry's key looks like a setting name. In a properties file, a stray line of a secret also
 /// parses as a key.
-pub(super) fn has_setting_name(entry: Entry<'_>) -> bool {
+pub(super) fn has_setting_name(entry: ClientEntry<'_>) -> bool {
     let has_value = entry.separator != Separator::None && !entry.marked_value().trim_matches('=').is_empty();
     let is_compound_name = || entry.key.contains(['.', '[']) && looks_like_name(entry.key.as_bytes());
     KeyId::named(entry.key).is_some() || has_value || is_compound_name()
 }
 
 /// Whether an entry is a setting even if it follows a secret.
-fn is_plain_setting(entry: Entry<'_>) -> bool {
+fn is_plain_setting(entry: ClientEntry<'_>) -> bool {
     let is_assignment = matches!(entry.separator, Separator::Equals | Separator::Colon);
     KeyId::named(entry.key).is_some()
         || (is_assignment && has_setting_name(entry) && looks_like_name(entry.key.as_bytes()))
@@ -352,7 +366,7 @@ fn is_plain_setting(entry: Entry<'_>) -> bool {
 
 /// Whether a key may have a value joined to it: the entry has no value, or the key has characters that are
 /// rare in names.
-fn key_may_contain_value(entry: Entry<'_>) -> bool {
+fn key_may_contain_value(entry: ClientEntry<'_>) -> bool {
     entry.has_empty_value()
         || entry.key.contains(|char: char| !char.is_ascii_alphabetic() && !matches!(char, '.' | '-' | '_'))
 }
@@ -367,7 +381,7 @@ fn file_offset(source: &Source, span: Span, text: &str, at: usize) -> usize {
 }
 
 /// Whether a key is really a token or a line of Base64, split from its value by a missing backslash.
-fn is_key_material(entry: Entry<'_>) -> bool {
+fn is_key_material(entry: ClientEntry<'_>) -> bool {
     let (key, value) = (entry.key, entry.marked_value());
     let is_base64 =
         key.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/' | b'='));
@@ -386,7 +400,7 @@ mod tests {
     use super::*;
     use crate::input::reader::read;
 
-    fn document(text: &str) -> Document {
+    fn document(text: &str) -> ParsedFile {
         read(Source::new("a.properties", text.as_bytes().to_vec()))
     }
 

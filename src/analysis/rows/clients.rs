@@ -12,10 +12,10 @@ use crate::{
     base::{source::Span, stage::are_before_production, version::VersionSet},
     input::{
         client::{
-            ConstructionCall, DeclaredClient, EvidenceLevel, FileSpan, Listener,
+            Client, ConstructionCall, DeclaredClient, EvidenceLevel, FileSpan, Listener,
             describe_declared_environments,
         },
-        document::{ClientIdentity, Document},
+        document::ClientIdentity,
         layout::is_source_code,
     },
     kafka::{DeliveryGuarantee, Role},
@@ -125,7 +125,7 @@ pub(crate) struct PlaceholderDefault {
 
 impl ListedClient {
     pub(crate) fn unresolved(
-        document: &Document,
+        document: &Client,
         span: Option<Span>,
         reason: String,
         evidence: EvidenceLevel,
@@ -133,37 +133,37 @@ impl ListedClient {
         Self { unread: Some(reason), ..Self::new(document, span, evidence) }
     }
 
-    pub(super) fn new(document: &Document, span: Option<Span>, evidence: EvidenceLevel) -> Self {
-        let profiles = document.client().map(|client| client.application.profiles.active.clone());
+    pub(super) fn new(document: &Client, span: Option<Span>, evidence: EvidenceLevel) -> Self {
+        let profiles = document.layered().map(|client| client.application.profiles.active.clone());
         Self {
             identity: Arc::clone(document.identity()),
             keys: Vec::new(),
             inner: None,
             environments: document.identity().environments.clone(),
-            is_deployment: document.client().is_some_and(|client| client.deployment.module.is_some()),
+            is_deployment: document.layered().is_some_and(|client| client.deployment.module.is_some()),
             path: document.source().name().into(),
             former_path: None,
             is_redundant: false,
             replacement: None,
             is_default_launch: document
-                .client()
+                .layered()
                 .is_some_and(|client| client.application.profiles.is_default_launch),
             part: 0,
-            application: document.client().and_then(|client| client.application.id.clone()),
+            application: document.layered().and_then(|client| client.application.id.clone()),
             release_reason: Arc::default(),
             is_release_assumed: false,
             is_release_in_doubt: false,
             is_release_newer: false,
             span,
             line: span.map(|span| document.source().line_at(span.start)),
-            name: document.client().and_then(|client| client.name.clone()),
-            call: document.client().and_then(|client| client.code.call.clone()),
-            profile: document.profile(None).unwrap_or_default().into(),
+            name: document.layered().and_then(|client| client.name.clone()),
+            call: document.layered().and_then(|client| client.code.call.clone()),
+            profile: document.profile().unwrap_or_default().into(),
             profiles: profiles.unwrap_or_default(),
-            listeners: document.client().map(|client| client.code.listeners.clone()).unwrap_or_default(),
+            listeners: document.layered().map(|client| client.code.listeners.clone()).unwrap_or_default(),
             settings_hash: None,
             distinctive_settings: Vec::new(),
-            workload: document.client().and_then(|client| client.deployment.workload.clone()),
+            workload: document.layered().and_then(|client| client.deployment.workload.clone()),
             role: None,
             unread_role: None,
             is_outside_source: false,

@@ -2,14 +2,11 @@
 
 use super::{delivery_mode::DeliveryMode, required_edit::assignment};
 use crate::{
-    analysis::rule::PROCESSING_GUARANTEE,
-    analysis::rule::display::display_key,
-    base::source::Source,
-    base::stage::Stage,
-    input::layout::is_source_code,
+    analysis::rule::{PROCESSING_GUARANTEE, display::display_key},
+    base::{source::Source, stage::Stage},
     input::{
-        client::{CaveatEffect, FileSpan, LayeredClient, split_own_name},
-        document::Entry,
+        client::{CaveatEffect, ClientEntry, FileSpan, LayeredClient, split_own_name},
+        layout::is_source_code,
     },
     kafka::{DeliveryGuarantee, IDEMPOTENCE_CONDITIONS, KeyId, Value, key},
     model::resolve::{ResolvedClient, section_prefix},
@@ -68,7 +65,7 @@ impl DecidingLines {
     /// Collects the lines of `client`. `written` is the same client without its outside sources.
     pub(super) fn of(client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) -> Self {
         let effective = &client.effective;
-        let layered = client.document.client();
+        let layered = client.document.layered();
         let is_left_as_written = |guarantee: &DeliveryGuarantee| match written {
             Some(written) => is_left_to_code(*guarantee, written),
             None => is_left_to_code(*guarantee, client),
@@ -127,7 +124,7 @@ fn setting_lines(client: &ResolvedClient<'_>) -> Vec<SettingLine> {
 
 /// Returns [`DecidingLines::weak`].
 fn weak_lines(client: &ResolvedClient<'_>) -> Vec<WeakLine> {
-    let Some(layered) = client.document.client() else { return Vec::new() };
+    let Some(layered) = client.document.layered() else { return Vec::new() };
 
     let caveats = layered.caveats.iter().filter(|caveat| {
         caveat.releases.contains(client.effective.version)
@@ -155,7 +152,7 @@ fn weak_lines(client: &ResolvedClient<'_>) -> Vec<WeakLine> {
 /// Returns [`DecidingLines::remedies`].
 fn remedies_without_code(client: &ResolvedClient<'_>) -> Vec<(&'static str, String)> {
     let document = client.document;
-    let is_built_in_code = document.client().is_some_and(|layered| layered.code.call.is_some());
+    let is_built_in_code = document.layered().is_some_and(|layered| layered.code.call.is_some());
     if client.inner.is_some() || is_built_in_code {
         return Vec::new();
     }
@@ -194,7 +191,7 @@ fn conflicts_with_idempotence(client: &ResolvedClient<'_>) -> Vec<(&'static str,
 
 /// Whether a library, a caller or a map that code builds at run time may decide a guarantee.
 fn is_left_to_code(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) -> bool {
-    let Some(layered) = client.document.client() else { return false };
+    let Some(layered) = client.document.layered() else { return false };
     let is_code = |source: &Source| is_source_code(source.file_name());
     let is_unknown = |key: &&KeyId| client.effective.value(**key) == Some(&Value::Unknown);
     if let Some(entry) = guarantee.keys().iter().filter(is_unknown).find_map(|key| client.entry(*key)) {
@@ -211,14 +208,14 @@ fn is_left_to_code(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) ->
 }
 
 /// Returns the entries with the ids by which brokers know a client.
-pub(super) fn id_entries<'a>(client: &'a ResolvedClient<'_>) -> impl Iterator<Item = Entry<'a>> {
+pub(super) fn id_entries<'a>(client: &'a ResolvedClient<'_>) -> impl Iterator<Item = ClientEntry<'a>> {
     ["application.id", "client.id", "group.id", "transactional.id"].into_iter().filter_map(|name| {
         KeyId::named(name).and_then(|key| client.entry(key)).or_else(|| client.document.last(name))
     })
 }
 
 /// Returns an entry's key, with its value only if that is a number or one of Kafka's words. Any other text may be a secret.
-fn quote(key: &str, entry: Entry<'_>) -> String {
+fn quote(key: &str, entry: ClientEntry<'_>) -> String {
     const WORDS: &str = "all exactly_once exactly_once_beta exactly_once_v2 false read_committed true";
     let name = display_key(entry.raw_key());
     let value = entry.marked_value().trim();
@@ -253,7 +250,7 @@ impl WeakLine {
 }
 
 impl SettingLine {
-    fn new(key: &'static str, entry: Entry<'_>, is_known: bool) -> Option<Self> {
+    fn new(key: &'static str, entry: ClientEntry<'_>, is_known: bool) -> Option<Self> {
         let via = entry.setting().and_then(|setting| setting.location()?.via.clone());
         (!entry.span().is_empty()).then(|| Self {
             key,

@@ -2,10 +2,7 @@
 
 use crate::{
     analysis::rule::PROCESSING_GUARANTEE,
-    input::{
-        client::{FileSpan, LayeredClient},
-        document::Host,
-    },
+    input::client::{FileSpan, Host, LayeredClient},
     kafka::Role,
     model::resolve::ResolvedClient,
 };
@@ -29,7 +26,7 @@ impl DeliveryMode {
             return Self::Unknown;
         }
         if Host::of(client.document) == Some(Host::Flink) {
-            return client.document.client().map_or(Self::Unknown, Self::of_sink);
+            return client.document.layered().map_or(Self::Unknown, Self::of_sink);
         }
         if client.inner.is_none() {
             return Self::Unknown;

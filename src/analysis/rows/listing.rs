@@ -13,19 +13,14 @@ use super::{
 use crate::{
     analysis::{
         finding::ClientKey,
-        rule::{
-            input::RuleInput, options::Options, policy, project_facts::ProjectFacts, target::CheckTarget,
-        },
+        rule::{FileTarget, input::RuleInput, options::Options, policy, project_facts::ProjectFacts},
     },
     base::{
         sort::sorted_unique,
         source::Span,
         version::{Version, VersionSet},
     },
-    input::{
-        client::{EvidenceLevel, FileSpan, LayeredClient},
-        document::Document,
-    },
+    input::client::{Client, EvidenceLevel, FileSpan, LayeredClient},
     kafka::{DeliveryGuarantee, Role, Value, key},
     model::{
         effective::{Setting, StartupVerdict},
@@ -125,14 +120,14 @@ pub(super) struct ResolvablePart<'a> {
 }
 
 impl<'a> ResolvablePart<'a> {
-    pub(super) fn all(target: &CheckTarget<'a>, options: &Options) -> Vec<Self> {
-        let file = &target.file;
-        let mut configs = ClientConfig::all(file.document, file.classification, options.complete).into_iter();
-        let parts = target.parts().enumerate().filter_map(|(index, part)| {
+    pub(super) fn all(target: &FileTarget<'a>, options: &Options) -> Vec<Self> {
+        let file = target.subject;
+        let mut configs = ClientConfig::all(file.parsed, file.classification, options.complete).into_iter();
+        let parts = target.clients().enumerate().filter_map(|(index, part)| {
             let count = configs.as_slice().iter().take_while(|config| config.part == index).count();
             let configs = configs.by_ref().take(count).collect();
             Some(Self {
-                path: file.document.source().name(),
+                path: file.parsed.source().name(),
                 index,
                 input: RuleInput::of(&part.with_declared_releases(options), options)?,
                 configs,
@@ -146,7 +141,7 @@ impl<'a> ResolvablePart<'a> {
     pub(super) fn has_unknown_role(&self) -> bool {
         self.input.is_undecided
             && !self.input.is_application()
-            && self.input.document.client().is_none_or(|client| !client.is_unused)
+            && self.input.document.layered().is_none_or(|client| !client.is_unused)
     }
 
     /// Returns the key of one of the part's clients, or of the whole part if its role is unknown.
@@ -168,7 +163,7 @@ impl<'a> ResolvablePart<'a> {
     pub(super) fn for_each_client(&self, mut visit: impl FnMut(&ClientConfig<'a>, &ResolvedClient<'_>)) {
         let is_hypothetical =
             |client: &LayeredClient| client.code.call.as_ref().is_some_and(|call| call.is_hypothetical);
-        if self.input.document.client().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
+        if self.input.document.layered().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
             return;
         }
 
@@ -191,7 +186,7 @@ impl<'a> ResolvablePart<'a> {
         let is_local = |span: &Span| document.locate(*span).0.name() == document.source().name();
         let specific = self.input.entry_specific_to(role).map(|entry| document.entry(entry).span());
         let spans = specific.into_iter().chain(document.entries().map(|entry| entry.span()));
-        let site = document.client().and_then(|client| client.site);
+        let site = document.layered().and_then(|client| client.site);
         site.into_iter().chain(spans).filter(|span| !span.is_empty()).find(is_local)
     }
 
@@ -231,7 +226,7 @@ impl<'a> ResolvablePart<'a> {
             row.outside_sources = sorted_unique(config.outside_sources().map(str::to_owned));
             row.keys.push(self.key(Some(client)));
             row.placeholder_defaults = placeholder_defaults(document);
-            row.declared = document.client().and_then(|client| client.declared.clone());
+            row.declared = document.layered().and_then(|client| client.declared.clone());
             if client.effective.depends_on_bases {
                 row.deciding_bases = document.base_names();
             }
@@ -269,7 +264,7 @@ impl<'a> ResolvablePart<'a> {
     }
 }
 
-fn placeholder_defaults(document: &Document) -> Vec<PlaceholderDefault> {
+fn placeholder_defaults(document: &Client) -> Vec<PlaceholderDefault> {
     let defaults = document.entries().filter_map(|entry| {
         let provenance = entry.setting()?.provenance.as_ref().filter(|provenance| provenance.uses_default)?;
         let (source, span) = document.locate(entry.span());
@@ -283,7 +278,7 @@ fn placeholder_defaults(document: &Document) -> Vec<PlaceholderDefault> {
 }
 
 /// Returns the indices of the parts of a file that the finding policy allows edits to.
-pub(crate) fn editable_parts(target: &CheckTarget<'_>, options: &Options) -> Vec<usize> {
+pub(crate) fn editable_parts(target: &FileTarget<'_>, options: &Options) -> Vec<usize> {
     let parts = ResolvablePart::all(target, options).into_iter();
     let observed = parts.filter(|part| policy::client_evidence_level(&part.input) == EvidenceLevel::Observed);
     observed.map(|part| part.index).collect()
@@ -291,7 +286,7 @@ pub(crate) fn editable_parts(target: &CheckTarget<'_>, options: &Options) -> Vec
 
 /// Calls `visit` with each client of a file on each release, and the index of its part.
 pub(crate) fn for_each_resolved_client(
-    target: &CheckTarget<'_>,
+    target: &FileTarget<'_>,
     options: &Options,
     mut visit: impl FnMut(usize, &ResolvedClient<'_>),
 ) {
@@ -302,7 +297,7 @@ pub(crate) fn for_each_resolved_client(
 
 /// Lists the producers and consumers of a file, with their guarantees.
 pub(crate) fn list_clients(
-    target: &CheckTarget<'_>,
+    target: &FileTarget<'_>,
     options: &Options,
     detail: RowDetail,
 ) -> Vec<ListedClient> {

@@ -3,12 +3,17 @@
 use crate::{
     analysis::rule::display::display_key,
     base::version::Family,
-    input::document::{Document, Entry},
+    input::client::{Client, ClientEntry},
     kafka::{DeliveryGuarantee, KeyId, family::Trait, key},
 };
 
 /// Formats `name=value` with the framework's property, the variable or the Python literal.
-pub(super) fn assignment(document: &Document, entry: Option<Entry<'_>>, name: &str, value: &str) -> String {
+pub(super) fn assignment(
+    document: &Client,
+    entry: Option<ClientEntry<'_>>,
+    name: &str,
+    value: &str,
+) -> String {
     let name = entry.map_or_else(|| document.name_of(name), |entry| entry.raw_key().to_owned());
     let name = display_key(&name);
     if !matches!(document.family(), Family::KafkaPython | Family::Aiokafka) {

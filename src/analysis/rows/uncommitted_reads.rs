@@ -6,21 +6,25 @@ use super::{
     requirement::{Remedy, find_guarantee_remedy, prefix_for_new_keys},
 };
 use crate::{
-    analysis::finding::{Edit, FileId, Finding, InnerClient},
-    analysis::rule::{
-        definition::{Argument, Variant, rule},
-        engine_finding::bare_finding,
-        message::Details,
-        options::Options,
-        policy, rejects_override,
-        target::CheckTarget,
+    analysis::{
+        finding::{Edit, FileId, Finding, InnerClient},
+        rule::{
+            FileTarget,
+            definition::{Argument, Variant, rule},
+            engine_finding::bare_finding,
+            message::Details,
+            options::Options,
+            policy, rejects_override,
+        },
     },
     base::{
         rule_id,
         version::{VersionSet, releases},
     },
-    input::client::Correction,
-    input::document::{Entry, Host, NewEntry},
+    input::{
+        client::{ClientEntry, Correction, Host},
+        document::NewEntry,
+    },
     kafka::{DeliveryGuarantee::ReadCommitted, Role, key},
     model::resolve::{ClientConfig, ResolvedClient},
 };
@@ -28,7 +32,7 @@ use crate::{
 /// Returns the finding for `reader`, a row of the file `target`. `writer` describes the client that uses transactions,
 /// as in "a producer with a transactional.id".
 pub(crate) fn report_uncommitted_reads(
-    target: &CheckTarget<'_>,
+    target: &FileTarget<'_>,
     options: &Options,
     reader: &ListedClient,
     writer: &str,
@@ -125,7 +129,7 @@ fn find_remedy(
     file: FileId,
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
-    entry: Option<Entry<'_>>,
+    entry: Option<ClientEntry<'_>>,
 ) -> Remedy {
     if client
         .document
@@ -151,7 +155,7 @@ fn find_remedy(
 /// to the consumer's own properties.
 fn replace_spring_default(file: FileId, client: &ResolvedClient<'_>) -> Option<Edit> {
     let document = client.document;
-    let is_in_container = document.client()?.deployment.workload.is_some();
+    let is_in_container = document.layered()?.deployment.workload.is_some();
     if Host::of(document) != Some(Host::Spring) || is_in_container {
         return None;
     }

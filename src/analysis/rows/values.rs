@@ -3,7 +3,7 @@
 use std::{borrow::Cow, collections::BTreeMap};
 
 use crate::{
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{Definition, HIDDEN, KeyId, Value, key, redacted},
     model::{
         effective::{Certainty, Setting},
@@ -105,7 +105,7 @@ impl RowValue {
 /// Whether a line elsewhere in the repository, such as a Dockerfile's, may replace the written value of a key. A source
 /// that may set any key does not count, or no written value of its clients would ever be listed.
 fn is_overridden(key: KeyId, client: &ResolvedClient<'_>) -> bool {
-    let mut overrides = client.document.client().into_iter().flat_map(|layered| &layered.overrides);
+    let mut overrides = client.document.layered().into_iter().flat_map(|layered| &layered.overrides);
     overrides.any(|line| line.key == key.java_or_self().name())
         && client.effective.certainty(key) == Certainty::Overridable
 }
@@ -116,7 +116,7 @@ fn is_client_id(key: KeyId) -> bool {
 
 /// Whether an entry has a trailing comment, or a line that a stray backslash or quote joined to it. Lists often have
 /// several lines.
-fn may_hold_other_text(entry: Entry<'_>, value: &Value<'_>) -> bool {
+fn may_hold_other_text(entry: ClientEntry<'_>, value: &Value<'_>) -> bool {
     let is_joined = || match value.as_list() {
         Some(items) => items.iter().any(|item| item.contains(['=', ' '])),
         None => value.as_text().is_some(),

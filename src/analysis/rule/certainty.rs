@@ -5,7 +5,7 @@ use crate::{
         rule_id,
         version::{Family, VersionSet},
     },
-    input::document::{ClientKind, Document},
+    input::{client::Client, document::ClientKind},
     model::effective::Era,
 };
 
@@ -36,7 +36,7 @@ impl Default for ReleaseCertainty {
 
 impl ReleaseCertainty {
     /// Returns the releases of a file or a part of one. It may declare its own, as with an image's tag.
-    pub(crate) fn releases_of(self, part: &Document, requested: VersionSet) -> VersionSet {
+    pub(crate) fn releases_of(self, part: &Client, requested: VersionSet) -> VersionSet {
         let family = part.family();
         let requested = requested.of_family(family);
         let Some(declared) = part.release().map(|declared| declared.releases) else { return requested };
@@ -56,7 +56,7 @@ impl ReleaseCertainty {
     }
 
     /// Returns the releases that a file or a part of one is checked on, although it may not use them.
-    pub(crate) fn in_doubt_for(self, part: &Document) -> VersionSet {
+    pub(crate) fn in_doubt_for(self, part: &Client) -> VersionSet {
         match part.release() {
             Some(declared) if !self.is_exact => Self::in_doubt_within(self.beyond_named(declared.releases)),
             _ => self.in_doubt,

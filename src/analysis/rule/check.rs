@@ -10,7 +10,7 @@ use super::{
     options::Options,
     policy::{self, DowngradeReason},
     steps::ClientPart,
-    target::{CheckTarget, File},
+    target::{CheckTarget, ClientTarget, File, FileTarget},
 };
 use crate::{
     analysis::{
@@ -21,29 +21,32 @@ use crate::{
         sort::group_by_key,
         version::{Family, VersionSet},
     },
-    input::document::{ClientKind, Document},
+    input::{
+        client::{Client, ParsedFile},
+        document::ClientKind,
+    },
 };
 
 /// Checks a file against the releases in `clients` and returns its findings. The file's classification is
 /// trusted as if the user had specified the role.
 pub fn check(file: &File<'_>, clients: VersionSet, options: &Options) -> Vec<Finding> {
-    deduplicate(check_each_client(&CheckTarget::new(file, clients), options), file.document)
+    deduplicate(check_each_client(&CheckTarget::new(*file, clients), options), file.parsed)
 }
 
 /// Checks each client of a file. A mistake that several clients share produces one finding per client.
-pub(crate) fn check_each_client(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
-    let document = target.file.document;
-    if document.parts().is_empty() {
-        return check_client(target, options);
+pub(crate) fn check_each_client(target: &FileTarget<'_>, options: &Options) -> Vec<Finding> {
+    let file = target.subject.parsed;
+    if file.parts().is_empty() {
+        return target.clients().flat_map(|client| check_client(&client, options)).collect();
     }
 
     // Check each client, together with the brokers that the same file configures for it.
     let mut findings = Vec::new();
-    for part in target.parts() {
-        let brokers = part.file.document.brokers().iter().filter_map(|index| document.parts().get(*index));
+    for part in target.clients() {
+        let brokers = part.subject.client.brokers().iter().filter_map(|index| file.parts().get(*index));
         let part = part.with_declared_releases(options);
         for mut finding in check_with_brokers(&part, &brokers.collect::<Vec<_>>(), options) {
-            add_value_origin(&mut finding, part.file.document);
+            add_value_origin(&mut finding, part.subject.client);
             findings.push(finding);
         }
     }
@@ -54,24 +57,24 @@ pub(crate) fn check_each_client(target: &CheckTarget<'_>, options: &Options) -> 
     }
 
     // A key that seems to be missing may come after a syntax error.
-    if document.has_parse_error() {
+    if file.document().has_parse_error() {
         findings.retain(|finding| {
-            document.parts()[finding.client.part].family() != Family::Java
-                || policy::survives_syntax_error(finding, document)
+            file.parts()[finding.client.part].family() != Family::Java
+                || policy::survives_syntax_error(finding, file.whole())
         });
     }
     findings
 }
 
 /// Merges identical findings from several clients of a file, keeping the most severe.
-pub(crate) fn deduplicate(findings: Vec<Finding>, document: &Document) -> Vec<Finding> {
+pub(crate) fn deduplicate(findings: Vec<Finding>, file: &ParsedFile) -> Vec<Finding> {
     let mut merged = Vec::<Finding>::new();
     let mut positions = HashMap::new();
     for mut finding in findings {
-        let part = &document.parts_or_self()[finding.client.part];
-        finding.name_remaining_steps(&ConcernedClients::only(ClientPart { part, file: document }));
+        let part = &file.clients()[finding.client.part];
+        finding.name_remaining_steps(&ConcernedClients::only(ClientPart { part, file }));
         // A file without parts has one client, so there is nothing to merge.
-        if document.parts().is_empty() {
+        if file.parts().is_empty() {
             merged.push(finding);
             continue;
         }
@@ -93,11 +96,11 @@ pub(crate) fn deduplicate(findings: Vec<Finding>, document: &Document) -> Vec<Fi
 }
 
 /// Adds the client's profile to the message.
-pub(crate) fn add_profile(finding: &mut Finding, client: &Document) {
+pub(crate) fn add_profile(finding: &mut Finding, client: &Client) {
     let running = |label| {
-        client.client().map_or(Some(label), |layered| layered.application.profiles.running_example(label))
+        client.layered().map_or(Some(label), |layered| layered.application.profiles.running_example(label))
     };
-    if let Some(profile) = client.profile(None).and_then(running) {
+    if let Some(profile) = client.profile().and_then(running) {
         finding.message.qualify(Qualifier::Profile(profile.into()));
     }
 }
@@ -105,8 +108,8 @@ pub(crate) fn add_profile(finding: &mut Finding, client: &Document) {
 /// Checks a client against a broker that is configured in another file, and returns only the additional
 /// findings.
 pub(crate) fn check_against_broker(
-    client: &CheckTarget<'_>,
-    broker: &Document,
+    client: &ClientTarget<'_>,
+    broker: &Client,
     options: &Options,
 ) -> Vec<Finding> {
     let without_broker = check_client(client, options);
@@ -123,8 +126,8 @@ pub(crate) fn check_against_broker(
 
 /// Checks a client against the settings of `brokers`. Broker settings supplied by the user are used instead,
 /// if there are any.
-fn check_with_brokers(client: &CheckTarget<'_>, brokers: &[&Document], options: &Options) -> Vec<Finding> {
-    let document = client.file.document;
+fn check_with_brokers(client: &ClientTarget<'_>, brokers: &[&Client], options: &Options) -> Vec<Finding> {
+    let document = client.subject.client;
     let without_brokers = check_client(client, options);
     if brokers.is_empty() || options.facts != *BrokerFacts::NONE {
         return without_brokers;
@@ -144,7 +147,7 @@ fn check_with_brokers(client: &CheckTarget<'_>, brokers: &[&Document], options: 
 
 /// Adds a related location that shows where the reported value is defined. If the finding has no span, points
 /// it at the client's construction site.
-fn add_value_origin(finding: &mut Finding, document: &Document) {
+fn add_value_origin(finding: &mut Finding, document: &Client) {
     let definition = finding.span.and_then(|span| {
         let via = document.entry_at(span.start)?.setting()?.location()?.via.as_ref()?;
         document.source_map()?.global_span(&via.source, via.span)
@@ -157,20 +160,20 @@ fn add_value_origin(finding: &mut Finding, document: &Document) {
         });
     }
 
-    finding.span = finding.span.or_else(|| document.client()?.site);
+    finding.span = finding.span.or_else(|| document.layered()?.site);
 }
 
 /// Groups a file's clients by application and profile. Yields each group that has at least two members.
 fn group_by_application<'a>(
-    target: &CheckTarget<'a>,
+    target: &FileTarget<'a>,
     options: &Options,
-) -> impl Iterator<Item = Vec<CheckTarget<'a>>> {
-    let members = target.parts().filter_map(|part| {
-        let document = part.file.document;
-        let name = document.client().and_then(|client| client.application.id.as_deref());
+) -> impl Iterator<Item = Vec<ClientTarget<'a>>> {
+    let members = target.clients().filter_map(|part| {
+        let document = part.subject.client;
+        let name = document.layered().and_then(|client| client.application.id.as_deref());
         let is_member =
             name.is_some() || document.client_kind().is_some_and(ClientKind::is_application_client);
-        let key = (document.profile(None), name, document.application());
+        let key = (document.profile(), name, document.application());
         is_member.then(|| (key, part.with_declared_releases(options)))
     });
     group_by_key(members).into_iter().filter(|(_, members)| members.len() > 1).map(|(_, members)| members)

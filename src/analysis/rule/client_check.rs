@@ -15,15 +15,12 @@ use super::{
     options::Options,
     pairs, policy,
     refusal::{report_refusal, reportable_refusals},
-    target::{CheckTarget, File},
+    target::{ClassifiedClient, ClientTarget},
 };
 use crate::{
     analysis::finding::{Clause, Finding, Outcome},
     base::version::{Version, VersionSet},
-    input::{
-        client::{ClientLibrary, EvidenceLevel, Inference},
-        document::{Document, Entry},
-    },
+    input::client::{Client, ClientEntry, ClientLibrary, EvidenceLevel, Inference},
     kafka::{DeliveryUse, KeyId, java_trim},
     model::{
         classify::Classification,
@@ -34,15 +31,15 @@ use crate::{
 /// The maximum number of values to check in the branches of a template. Each costs one more check of the file.
 const MAX_BRANCH_VALUES: usize = 32;
 
-/// Checks a single part of a file, or a whole file that has no parts.
-pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
-    let document = target.file.document;
+/// Checks one client.
+pub(crate) fn check_client(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
+    let document = target.subject.client;
     let options = &*options.for_client(document);
     let declared = target.with_declared_releases(options);
     let mut findings = run_rules(&declared, options);
 
     // If the library may be either one, report only what is a mistake for both.
-    if document.client().is_some_and(|client| client.library == ClientLibrary::LibrdkafkaOrJava) {
+    if document.layered().is_some_and(|client| client.library == ClientLibrary::LibrdkafkaOrJava) {
         let as_java = run_rules(&target.with_releases(VersionSet::one(Version::NEWEST)), options);
         policy::intersect_with_java_findings(&mut findings, &as_java);
     }
@@ -57,8 +54,8 @@ pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<F
 }
 
 /// Reports the settings of a template that disable idempotence in some of the files that it renders.
-fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
-    let document = target.file.document;
+fn check_branches(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
+    let document = target.subject.client;
     let mut checked = HashSet::new();
     let entries = branch_dependent_entries(document).into_iter();
     let entries = entries.filter(|entry| {
@@ -67,8 +64,9 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
 
     let mut findings = Vec::new();
     for entry in entries.take(MAX_BRANCH_VALUES) {
-        let classification = classification_in_branch(&target.file, entry);
-        let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };
+        let classification = classification_in_branch(target.subject, entry);
+        let branch =
+            target.with_subject(ClassifiedClient { classification: &classification, ..target.subject });
         for mut finding in run_rules(&branch, options) {
             let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
             if !is_at_entry
@@ -87,13 +85,13 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
     findings
 }
 
-/// Returns the file's classification without the entries that override `entry`, and without the delivery settings in
+/// Returns the client's classification without the entries that override `entry`, and without the delivery settings in
 /// other branches of its condition.
-fn classification_in_branch(file: &File<'_>, entry: Entry<'_>) -> Classification {
-    let mut classification = file.classification.clone();
+fn classification_in_branch(subject: ClassifiedClient<'_>, entry: ClientEntry<'_>) -> Classification {
+    let mut classification = subject.classification.clone();
     for view in &mut classification.views {
         view.seen.retain(|seen| {
-            let other = file.document.entry(seen.entry);
+            let other = subject.client.entry(seen.entry);
             let overrides = other.index > entry.index && other.key == entry.key;
             let is_in_other_branch =
                 || DeliveryUse::Decisive.includes(other.key) && are_exclusive(entry, other);
@@ -105,7 +103,7 @@ fn classification_in_branch(file: &File<'_>, entry: Entry<'_>) -> Classification
 
 /// Runs the rules on a client and applies the policy to their findings. The releases must all belong to one client
 /// library.
-fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
+fn run_rules(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
     let Some(input) = RuleInput::of(target, options) else { return Vec::new() };
     let document = input.document;
     let clients = target.releases;
@@ -118,7 +116,7 @@ fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
     if is_java(clients) {
         native::run_file_rules(&input, clients, options, check.findings);
         // In a UTF-16 file, no key can be read. The encoding explains every missing key, so skip these checks.
-        if document.decoded_as_utf16().is_none() {
+        if !document.is_utf16() {
             check_inner_clients(&input, clients, options, check.findings);
             check.clients = input.java_client_releases(clients);
             run_client_rules(check);
@@ -140,14 +138,14 @@ fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Finding> {
 }
 
 /// Whether every value is empty, as in a template.
-fn is_blank(document: &Document) -> bool {
-    document.client().is_none_or(|client| client.problems.is_empty())
+fn is_blank(document: &Client) -> bool {
+    document.layered().is_none_or(|client| client.problems.is_empty())
         && document.entries().len() > 0
         && document.entries().all(|entry| java_trim(entry.marked_value()).is_empty())
 }
 
 /// Replaces a key with the name that the file uses for it, such as an environment variable.
-pub(super) fn replace_with_raw_key(key: &mut String, document: &Document) {
+pub(super) fn replace_with_raw_key(key: &mut String, document: &Client) {
     if let Some(entry) = document.last(key).filter(|entry| entry.raw_key() != *key) {
         entry.raw_key().clone_into(key);
     }
@@ -220,6 +218,7 @@ fn triggered_rules(file: &RuleInput<'_>, settings: &ClientSettings<'_>) -> RuleS
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::analysis::rule::{CheckTarget, File};
     use crate::{
         analysis::finding::FileId,
         analysis::rule::{BrokerFacts, rules},
@@ -234,10 +233,10 @@ mod tests {
             for (role, text) in example.files {
                 let document = read(Source::new("a.properties", text.as_bytes().to_vec()));
                 let classification = classify_as(&document, *role, "the example says so");
-                let file =
-                    File { id: FileId(0), part: 0, document: &document, classification: &classification };
+                let file = File { id: FileId(0), parsed: &document, classification: &classification };
                 let options = Options { complete: example.complete, ..Options::default() };
-                let Some(input) = RuleInput::of(&CheckTarget::new(&file, VersionSet::ALL), &options) else {
+                let client = file.clients().next().unwrap();
+                let Some(input) = RuleInput::of(&CheckTarget::new(client, VersionSet::ALL), &options) else {
                     continue;
                 };
                 for view in &input.views {

@@ -9,10 +9,12 @@ use super::{
 };
 use crate::{
     base::version::{Family, Version},
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{KeyId, Role, Value, equals_ignoring_case, family::property, java_trim, key},
-    model::effective::{Effective, SetBy, Setting},
-    model::framework::FrameworkClient,
+    model::{
+        effective::{Effective, SetBy, Setting},
+        framework::FrameworkClient,
+    },
 };
 
 /// A client's effective configuration on one release, together with its file.
@@ -165,7 +167,7 @@ impl<'a> ClientContext<'a> {
 
     /// Returns the client and the file entry that supply the value of `key`. For a derived `group.id`, for
     /// example, this is the `application.id` entry.
-    pub(super) fn entry(&self, key: KeyRef) -> Option<(ClientState<'a>, Entry<'a>)> {
+    pub(super) fn entry(&self, key: KeyRef) -> Option<(ClientState<'a>, ClientEntry<'a>)> {
         let (client, setting) = self.setting(key)?;
         Some((client, client.file.document.entry(setting.entry()?)))
     }

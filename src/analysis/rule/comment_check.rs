@@ -33,7 +33,7 @@ impl CommentCheck<'_> {
         }
 
         let severity = self.options.severities.iter().rfind(|(other, _)| other.id == rule.id);
-        let non_java_part = self.file.parts().find(|part| part.document.family() != Family::Java);
+        let non_java_part = self.file.clients().find(|part| part.client.family() != Family::Java);
         let clients = non_java_part.map_or(self.clients, |part| part.releases(self.clients, self.options));
 
         Some(Finding {
@@ -47,7 +47,7 @@ impl CommentCheck<'_> {
     /// Whether this run could have made `rule` fire in this file. False for rules that depend on other files
     /// or on the brokers, since they may fire in a run that has more information.
     pub fn could_fire(&self, rule: &'static Rule) -> bool {
-        let mut releases = self.file.parts().map(|part| part.releases(self.clients, self.options));
+        let mut releases = self.file.clients().map(|part| part.releases(self.clients, self.options));
         self.options.is_enabled(rule)
             && releases.any(|releases| rule.releases().overlaps(releases))
             && !needs_external_context(rule)

@@ -1,7 +1,7 @@
 //! Estimates how much of a client's configuration a file holds.
 
 use crate::{
-    input::document::Document,
+    input::client::Client,
     kafka::{KeyId, key, prefix::PrefixKind},
     model::resolve::is_blank_template,
 };
@@ -22,7 +22,7 @@ pub(super) enum Completeness {
 
 impl Completeness {
     /// Estimates the completeness of a document from its entries. `keys` has the client key of each entry.
-    pub(super) fn of(document: &Document, keys: &[Option<KeyId>]) -> Self {
+    pub(super) fn of(document: &Client, keys: &[Option<KeyId>]) -> Self {
         let entries = document.entries().zip(keys.iter().copied());
         let is_address = |key| matches!(key, Some(key::BOOTSTRAP_SERVERS | key::BOOTSTRAP_CONTROLLERS));
         if entries.clone().any(|(entry, key)| is_address(key) && !entry.trimmed_marked_value().is_empty()) {

@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     base::version::Version,
-    input::document::{ClientKind, Container, Document, Entry},
+    input::{
+        client::{Client, ClientEntry, ParsedFile},
+        document::{ClientKind, Container},
+    },
     kafka::{BrokerSetting, Default, Type, Value},
 };
 
@@ -42,22 +45,30 @@ impl BrokerFacts {
 
     /// Reads broker settings from a broker's configuration file, a file that embeds one, or the output of
     /// `kafka-configs.sh --describe`.
-    pub fn of(document: &Document) -> Self {
-        let brokers: Vec<&Document> = document
+    pub fn of(document: &ParsedFile) -> Self {
+        let brokers: Vec<&Client> = document
             .parts()
             .iter()
-            .chain([document])
+            .chain([document.whole()])
             .filter(|part| part.client_kind() == Some(ClientKind::Broker))
             .collect();
         if !brokers.is_empty() {
             return Self::from_brokers(brokers.into_iter());
         }
         // The output of `kafka-configs.sh` either lists the defaults too, or is known to be partial.
-        Self { whole_file: !document.entries().any(is_heading), ..Self::from_brokers([document].into_iter()) }
+        Self {
+            whole_file: !document.whole().entries().any(is_heading),
+            ..Self::from_brokers([document.whole()].into_iter())
+        }
+    }
+
+    /// Reads the settings of one broker.
+    pub(crate) fn of_broker(broker: &Client) -> Self {
+        Self::of(&broker.clone().into())
     }
 
     /// Combines the settings of several brokers, dropping any on which they disagree.
-    pub fn from_brokers<'a>(brokers: impl Iterator<Item = &'a Document>) -> Self {
+    pub fn from_brokers<'a>(brokers: impl Iterator<Item = &'a Client>) -> Self {
         let mut facts = Self::default();
         let mut differing = BTreeSet::new();
         let mut counts = BTreeSet::new();
@@ -82,7 +93,7 @@ impl BrokerFacts {
 
     /// Returns these facts with a connector's `topic.creation.default` overrides applied, or `None` if it has
     /// none.
-    pub(super) fn with_topic_overrides(&self, connector: &Document) -> Option<Self> {
+    pub(super) fn with_topic_overrides(&self, connector: &Client) -> Option<Self> {
         /// Topic creation settings, each with the broker setting that it overrides.
         const TOPIC_OVERRIDES: [(&str, &str); 2] = [
             ("topic.creation.default.max.message.bytes", "message.max.bytes"),
@@ -90,7 +101,7 @@ impl BrokerFacts {
         ];
 
         let overrides = TOPIC_OVERRIDES.iter().filter_map(|(key, name)| Some((connector.last(key)?, *name)));
-        let settings: Vec<(Entry<'_>, &str)> = overrides.collect();
+        let settings: Vec<(ClientEntry<'_>, &str)> = overrides.collect();
         if settings.is_empty() {
             return None;
         }
@@ -124,7 +135,7 @@ impl BrokerFacts {
 
 /// Returns the settings of each broker in a file. There is one broker, unless `kafka-configs.sh` headings
 /// separate several.
-fn settings_per_broker(document: &Document) -> Vec<BTreeMap<String, Fact>> {
+fn settings_per_broker(document: &Client) -> Vec<BTreeMap<String, Fact>> {
     let mut brokers = vec![BTreeMap::from_iter(default_log_replicas(document))];
     for entry in document.entries() {
         if is_heading(entry) {
@@ -140,14 +151,14 @@ fn settings_per_broker(document: &Document) -> Vec<BTreeMap<String, Fact>> {
 }
 
 /// Returns a broker's container, if that is known to keep the default replication factor of the transaction log.
-fn container_with_default_log(broker: &Document) -> Option<&Container> {
+fn container_with_default_log(broker: &Client) -> Option<&Container> {
     let may_be_set = broker.last(LOG_REPLICAS).is_some()
         || broker.has_external_settings()
-        || broker.client().is_some_and(|client| client.may_override(LOG_REPLICAS));
+        || broker.layered().is_some_and(|client| client.may_override(LOG_REPLICAS));
     broker.container().filter(|container| container.is_whole && !may_be_set)
 }
 
-fn default_log_replicas(broker: &Document) -> Option<(String, Fact)> {
+fn default_log_replicas(broker: &Client) -> Option<(String, Fact)> {
     container_with_default_log(broker)?;
     let value = broker_default(LOG_REPLICAS, Version::NEWEST)?.to_string();
     Some((LOG_REPLICAS.into(), Fact { value, origin: broker.source().name().into() }))
@@ -155,7 +166,7 @@ fn default_log_replicas(broker: &Document) -> Option<(String, Fact)> {
 
 /// Whether an entry is a heading such as `All configs for broker 1 are:`, which the properties parser splits
 /// after the first word.
-fn is_heading(entry: Entry<'_>) -> bool {
+fn is_heading(entry: ClientEntry<'_>) -> bool {
     entry.marked_value().starts_with("configs for ") && entry.marked_value().ends_with(" are:")
 }
 

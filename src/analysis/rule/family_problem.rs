@@ -2,21 +2,24 @@
 
 use super::unknown_key;
 use crate::{
-    analysis::finding::Edit,
-    analysis::rule::{
-        accepted, amount,
-        client_context::ClientContext,
-        collector::Grade,
-        definition::{Argument, KeyRef, Rule, Variant},
-        file_context::FileContext,
-        message::{Details, display_value},
-        nearest,
-        report::report,
+    analysis::{
+        finding::Edit,
+        rule::{
+            accepted, amount,
+            client_context::ClientContext,
+            collector::Grade,
+            definition::{Argument, KeyRef, Rule, Variant},
+            file_context::FileContext,
+            message::{Details, display_value},
+            nearest,
+            report::report,
+        },
     },
-    base::text::{join_and, join_or},
-    base::version::Version,
-    input::client::Correction,
-    input::document::Entry,
+    base::{
+        text::{join_and, join_or},
+        version::Version,
+    },
+    input::client::{ClientEntry, Correction},
     kafka::{Definition, KeyId, Type, Validator, family::property},
     model::effective::{Cause, Impact, Reason, ResolverProblem, SetBy, Setting},
 };
@@ -76,7 +79,7 @@ pub(super) fn report_problem(
 fn problem_details(
     problem: &ResolverProblem<'_>,
     setting: &Setting<'_>,
-    entry: Option<Entry<'_>>,
+    entry: Option<ClientEntry<'_>>,
     cx: &ClientContext<'_>,
 ) -> Details {
     let definition = setting.definition;
@@ -106,8 +109,9 @@ fn problem_details(
         entry.and_then(|entry| suggest_value(problem, definition, entry.marked_value(), effective.version))
     };
     // An edit keeps the quotes of a Python string, so it can neither remove them nor write `None`.
-    let is_editable =
-        |entry: &Entry<'_>| !entry.marked_value().starts_with('"') && suggestion.as_deref() != Some("None");
+    let is_editable = |entry: &ClientEntry<'_>| {
+        !entry.marked_value().starts_with('"') && suggestion.as_deref() != Some("None")
+    };
     let change = entry.filter(is_editable).and_then(|entry| entry.with_value(suggestion.as_ref()?));
 
     let key = definition.key.name();

@@ -12,11 +12,11 @@ use super::{
 };
 use crate::{
     analysis::finding::{Edit, Outcome, Related, Severity},
-    base::source::Span,
-    base::text::join_and,
-    base::version::VersionSet,
-    input::client::Correction,
-    input::document::{Change, Entry},
+    base::{source::Span, text::join_and, version::VersionSet},
+    input::{
+        client::{ClientEntry, Correction},
+        document::Change,
+    },
     kafka::{KeyId, Role, key},
     model::resolve::ClientSettings,
 };
@@ -36,7 +36,7 @@ pub(super) struct FileContext<'a> {
 #[derive(Default)]
 pub(super) struct FindingLocation<'a> {
     /// The entry that fills `{key}` and `{value}` in the rule's messages.
-    pub(super) entry: Option<Entry<'a>>,
+    pub(super) entry: Option<ClientEntry<'a>>,
     /// The span to highlight, or `None` for a key that is not set.
     pub(super) span: Option<Span>,
     /// The keys as spelt in the file, with the primary key first.
@@ -47,9 +47,9 @@ pub(super) struct FindingLocation<'a> {
     pub(super) related: Vec<usize>,
 }
 
-impl<'a> From<Entry<'a>> for FindingLocation<'a> {
+impl<'a> From<ClientEntry<'a>> for FindingLocation<'a> {
     /// Creates a location that covers the whole entry.
-    fn from(entry: Entry<'a>) -> Self {
+    fn from(entry: ClientEntry<'a>) -> Self {
         Self {
             entry: Some(entry),
             span: Some(entry.span()),
@@ -95,7 +95,7 @@ impl FindingBuilder<'_, '_> {
     }
 
     /// Marks other entries that are part of the problem.
-    pub(super) fn related(mut self, entries: &[Entry<'_>]) -> Self {
+    pub(super) fn related(mut self, entries: &[ClientEntry<'_>]) -> Self {
         self.location.related = entries.iter().map(|entry| entry.index).collect();
         self
     }
@@ -141,7 +141,7 @@ impl<'a> FileContext<'a> {
     pub(super) fn report_at<'c>(
         &'c mut self,
         rule: impl Into<&'static Rule>,
-        entry: impl Into<Option<Entry<'c>>>,
+        entry: impl Into<Option<ClientEntry<'c>>>,
     ) -> FindingBuilder<'c, 'a> {
         let location = entry.into().map(FindingLocation::from).unwrap_or_default();
         FindingBuilder {
@@ -158,7 +158,7 @@ impl<'a> FileContext<'a> {
     pub(super) fn report_all<'c>(
         &'c mut self,
         rule: FileRule,
-        entries: &[Entry<'c>],
+        entries: &[ClientEntry<'c>],
     ) -> FindingBuilder<'c, 'a> {
         let report =
             self.report_at(rule, entries.first().copied()).keys(entries.iter().map(|entry| entry.key));

@@ -7,10 +7,11 @@ use super::{
 };
 use crate::{
     analysis::finding::{Edit, Fix},
-    base::text::join_and,
-    base::version::Family,
-    input::client::Correction,
-    input::document::{Change, Entry, NewEntry},
+    base::{text::join_and, version::Family},
+    input::{
+        client::{ClientEntry, Correction},
+        document::{Change, NewEntry},
+    },
     kafka::KeyId,
     model::effective::SetBy,
 };
@@ -75,7 +76,7 @@ pub(super) fn declared_corrections(rule: &Rule) -> impl Iterator<Item = Correcti
     of_fix.chain(of_help.flatten())
 }
 
-pub(super) fn explicit_entry(client: ClientState<'_>, key: KeyId) -> Option<Entry<'_>> {
+pub(super) fn explicit_entry(client: ClientState<'_>, key: KeyId) -> Option<ClientEntry<'_>> {
     let Some(SetBy::Entry(entry)) = client.effective.setting(key)?.by else { return None };
     Some(client.file.document.entry(entry))
 }

@@ -10,7 +10,7 @@ use super::{
     options::Options,
     pairs, policy,
     steps::ClientPart,
-    target::{CheckTarget, File},
+    target::{CheckTarget, ClientTarget, File},
 };
 use crate::{
     analysis::{finding::Finding, rule::steps::ConcernedClients},
@@ -20,11 +20,13 @@ use crate::{
 
 /// Checks related files against each other, and returns only the findings that arise from their combination.
 pub fn check_together(files: &[(File<'_>, VersionSet)], options: &Options) -> Vec<Finding> {
-    let targets: Vec<_> = files.iter().map(|(file, releases)| CheckTarget::new(file, *releases)).collect();
+    let file_targets: Vec<_> =
+        files.iter().map(|(file, releases)| CheckTarget::new(*file, *releases)).collect();
+    let targets: Vec<_> = file_targets.iter().flat_map(CheckTarget::group_members).collect();
     let mut seen = HashSet::new();
     let mut findings = check_group(&targets, options);
     for (file, _) in files {
-        let clients = ConcernedClients::only(ClientPart { part: file.document, file: file.document });
+        let clients = ConcernedClients::only(ClientPart { part: file.parsed.whole(), file: file.parsed });
         for finding in findings.iter_mut().filter(|finding| finding.client.file == file.id.0) {
             finding.name_remaining_steps(&clients);
         }
@@ -34,28 +36,19 @@ pub fn check_together(files: &[(File<'_>, VersionSet)], options: &Options) -> Ve
 }
 
 /// Checks the clients of one application against each other.
-pub(crate) fn check_application(members: &[CheckTarget<'_>], options: &Options) -> Vec<Finding> {
+pub(crate) fn check_application(members: &[ClientTarget<'_>], options: &Options) -> Vec<Finding> {
     let mut findings = check_group(members, options);
     for key in findings.iter_mut().flat_map(|finding| &mut finding.keys) {
         for member in members {
-            replace_with_raw_key(key, member.file.document);
+            replace_with_raw_key(key, member.subject.client);
         }
     }
     findings
 }
 
 /// Checks the members of a group against each other.
-pub(crate) fn check_group(members: &[CheckTarget<'_>], options: &Options) -> Vec<Finding> {
-    let mut inputs = Vec::new();
-    let parts = members.iter().flat_map(|member| member.parts().map(move |part| (member, part)));
-    for (member, part) in parts {
-        let Some(input) = RuleInput::of(&part, options) else { continue };
-        // The other clients of a file may be unrelated to the group.
-        let is_whole_file = member.file.document.parts().is_empty();
-        if is_whole_file || input.role == Role::Connector {
-            inputs.push(input);
-        }
-    }
+pub(crate) fn check_group(members: &[ClientTarget<'_>], options: &Options) -> Vec<Finding> {
+    let inputs: Vec<_> = members.iter().filter_map(|member| RuleInput::of(member, options)).collect();
 
     let mut findings = check_connectors(&inputs, options);
     findings.extend(check_streams_applications(&inputs, options));

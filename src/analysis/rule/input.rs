@@ -9,7 +9,7 @@ use super::{
     completeness::{Completeness, unprefixed_key},
     display::display_value,
     options::Options,
-    target::CheckTarget,
+    target::ClientTarget,
 };
 use crate::{
     analysis::finding::{ClientId, FileId, Finding},
@@ -17,7 +17,10 @@ use crate::{
         stage::Stage,
         version::{Family, Version, VersionSet, releases},
     },
-    input::document::{ClientKind, Document, Entry},
+    input::{
+        client::{Client, ClientEntry},
+        document::ClientKind,
+    },
     kafka::{ClientType, Default, Definition, KEY_COUNT, KeyId, Role, Value, java_trim, key},
     model::{
         classify::{Classification, Kind},
@@ -35,8 +38,8 @@ use crate::{
 #[expect(clippy::struct_excessive_bools, reason = "separate facts about a file, not states")]
 pub(in crate::analysis) struct RuleInput<'a> {
     pub(in crate::analysis) id: FileId,
-    pub(in crate::analysis) client: ClientId,
-    pub(in crate::analysis) document: &'a Document,
+    pub(in crate::analysis) client_id: ClientId,
+    pub(in crate::analysis) document: &'a Client,
     /// The releases to check.
     pub(in crate::analysis) releases: VersionSet,
     /// Those of the releases that may not be in use.
@@ -77,12 +80,12 @@ type EffectiveSetting = (&'static Definition, Option<String>);
 
 impl<'a> RuleInput<'a> {
     /// Prepares a target for the rules. Returns `None` if no rule applies to the file.
-    pub(in crate::analysis) fn of(target: &CheckTarget<'a>, options: &Options) -> Option<Self> {
-        let file = &target.file;
-        let document = file.document;
+    pub(in crate::analysis) fn of(target: &ClientTarget<'a>, options: &Options) -> Option<Self> {
+        let subject = target.subject;
+        let document = subject.client;
         let views: Vec<_> =
-            file.classification.views.iter().map(|view| ClientSettings::new(view, document)).collect();
-        let role = match (file.classification.kind.role(), views.as_slice()) {
+            subject.classification.views.iter().map(|view| ClientSettings::new(view, document)).collect();
+        let role = match (subject.classification.kind.role(), views.as_slice()) {
             (_, []) => return None,
             (Some(role), _) => role,
             (None, _) => Role::Shared,
@@ -112,15 +115,15 @@ impl<'a> RuleInput<'a> {
         {
             // Beans and environment variables complete a framework's files.
             Completeness::Snippet
-        } else if file.classification.kind.is_client() {
+        } else if subject.classification.kind.is_client() {
             Completeness::of(document, &keys)
         } else {
             Completeness::Fragment
         };
 
         Some(Self {
-            id: file.id,
-            client: ClientId { file: file.id.0, part: file.part },
+            id: FileId(subject.id.file),
+            client_id: subject.id,
             document,
             releases: target.releases,
             releases_in_doubt: options.certainty.in_doubt_for(document),
@@ -130,10 +133,10 @@ impl<'a> RuleInput<'a> {
             is_beside_streams: target.is_beside_streams,
             path_stage: target.path_stage,
             role,
-            is_undecided: file.classification.kind == Kind::Client,
-            is_role_uncertain: file.classification.is_doubtful,
-            is_scala: file.classification.is_scala,
-            classification: file.classification,
+            is_undecided: subject.classification.kind == Kind::Client,
+            is_role_uncertain: subject.classification.is_doubtful,
+            is_scala: subject.classification.is_scala,
+            classification: subject.classification,
             completeness,
             views,
             frameworks,
@@ -152,7 +155,7 @@ impl<'a> RuleInput<'a> {
 
     /// Returns the configuration of each role, which can be resolved on any release.
     pub(super) fn configs(&self) -> Vec<ClientConfig<'a>> {
-        ClientConfig::all(self.document, self.classification, self.completeness == Completeness::Complete)
+        ClientConfig::of(self.document, self.classification, self.completeness == Completeness::Complete)
     }
 
     /// Whether every client that knows `key` runs with the value `text` on a release. At least one must know it.
@@ -225,7 +228,7 @@ impl<'a> RuleInput<'a> {
 
     /// Returns an entry's value formatted for messages. The result is cached, because many findings can quote
     /// one long value.
-    pub(super) fn display_value(&self, entry: Entry<'_>) -> &str {
+    pub(super) fn display_value(&self, entry: ClientEntry<'_>) -> &str {
         self.display_values[entry.index].get_or_init(|| display_value(entry.key, entry.marked_value()).into())
     }
 

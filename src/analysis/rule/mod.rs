@@ -56,6 +56,7 @@ pub use certainty::ReleaseCertainty;
 pub use check::check;
 pub(crate) use check::check_against_broker;
 pub(crate) use check::{add_profile, check_each_client, deduplicate};
+pub(crate) use client_check::check_client;
 pub use comment_check::{CommentCheck, suggest_rule};
 pub use definition::{Rule, RuleSet, rule, rules};
 #[cfg(feature = "system")]
@@ -72,8 +73,8 @@ pub(crate) use override_policy::rejects_override;
 pub use refusal::rule_for_refusal;
 pub(crate) use required_value::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint};
 pub(crate) use steps::{ClientPart, ConcernedClients, step_to_commit};
-pub(crate) use target::CheckTarget;
 pub use target::File;
+pub(crate) use target::{CheckTarget, ClassifiedClient, ClientTarget, FileTarget};
 
 pub(crate) use policy::{
     DowngradeReason, KeyInModule, calls_line_ignored, is_about_delivery, keys_assumed_absent,

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, Severity},
-    input::document::Document,
+    input::client::Client,
     model::resolve::is_complete,
 };
 
@@ -48,7 +48,7 @@ impl Default for Options {
 
 impl Options {
     /// Returns the options for one client, with `complete` set only if its whole configuration is known.
-    pub(super) fn for_client(&self, document: &Document) -> Cow<'_, Self> {
+    pub(super) fn for_client(&self, document: &Client) -> Cow<'_, Self> {
         match is_complete(document, self.complete) {
             complete if complete == self.complete => Cow::Borrowed(self),
             complete => Cow::Owned(Self { complete, ..self.clone() }),

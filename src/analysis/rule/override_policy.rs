@@ -6,16 +6,16 @@ use crate::{
         text::simple_name,
         version::{Version, release},
     },
-    input::document::{Document, Entry},
+    input::client::{Client, ClientEntry},
     kafka::{KeyId, java_trim},
 };
 
 /// Whether a worker forbids its connectors to set `key`. Before 3.0.0, it does so by default.
-pub(crate) fn rejects_override(worker: &Document, key: KeyId, release: Version) -> bool {
+pub(crate) fn rejects_override(worker: &Client, key: KeyId, release: Version) -> bool {
     let Some(policy) = worker.last("connector.client.config.override.policy") else {
         return release < release!("3.0.0");
     };
-    let allowlist = worker.last(ALLOWLIST).map_or(Some(""), Entry::literal);
+    let allowlist = worker.last(ALLOWLIST).map_or(Some(""), ClientEntry::literal);
     !policy_allows(java_trim(policy.marked_value()), allowlist, key.name())
 }
 

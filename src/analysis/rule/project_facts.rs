@@ -1,6 +1,6 @@
 //! The statements of `ackward.toml` or the command line that a client's answers may rest on.
 
-use crate::input::document::Document;
+use crate::input::client::Client;
 
 /// The facts about a client that `ackward.toml` or a flag declares, and that its own files do not show.
 #[derive(Clone, Debug, Default)]
@@ -21,7 +21,7 @@ pub(crate) struct SuppliedSetting {
 
 impl ProjectFacts {
     /// Returns the settings that `[[service]]` supplies to a client. The engine adds the other facts.
-    pub(in crate::analysis) fn of(document: &Document) -> Self {
+    pub(in crate::analysis) fn of(document: &Client) -> Self {
         let settings = document.entries().filter_map(|entry| {
             let at = entry.setting()?.declared_at.as_ref()?;
             (document.last(entry.key)?.index == entry.index).then(|| SuppliedSetting {

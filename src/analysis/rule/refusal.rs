@@ -15,10 +15,11 @@ use super::{
 };
 use crate::{
     analysis::finding::{Edit, Outcome, Severity},
-    base::text::join_and,
-    base::version::{Family, Version},
-    input::client::Correction,
-    input::document::Document,
+    base::{
+        text::join_and,
+        version::{Family, Version},
+    },
+    input::client::{Client, Correction},
     kafka::{KeyId, Role, java_trim, key},
     model::effective::{Effective, Reason, Refusal, Setting},
 };
@@ -84,7 +85,7 @@ fn refusal_severity(rule: &Rule, refusal: &Refusal) -> Option<Severity> {
 pub fn rule_for_refusal(
     refusal: &Refusal,
     effective: &Effective<'_>,
-    document: &Document,
+    document: &Client,
 ) -> Option<&'static Rule> {
     if effective.version.family() != Family::Java
         && let Some(problem) = effective.problem(refusal)
@@ -103,7 +104,7 @@ pub fn rule_for_refusal(
 
 /// Returns the reason under which a refusal is reported. An empty value is reported as `Empty`, whatever the
 /// client throws, unless it has a dedicated rule.
-fn reported_reason(refusal: &Refusal, effective: &Effective<'_>, document: &Document) -> Reason {
+fn reported_reason(refusal: &Refusal, effective: &Effective<'_>, document: &Client) -> Reason {
     let has_dedicated_rule =
         matches!(refusal.reason, Reason::GroupIdEmpty | Reason::GroupIdMissing | Reason::SaslMechanismEmpty);
     let entry = refusal.key.and_then(|key| effective.setting(key)).and_then(Setting::entry);
@@ -116,7 +117,7 @@ fn covers_refusal(
     rule: &Rule,
     refusal: &Refusal,
     effective: &Effective<'_>,
-    document: &Document,
+    document: &Client,
     framework: Option<Role>,
 ) -> bool {
     let Predicate::Refusal { keys, .. } = rule.predicate else { return false };

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     analysis::finding::{Clause, InnerClient, Outcome, Related, Severity},
     base::{source::Span, text::join_and, version::VersionSet},
-    input::document::{Because, Host},
+    input::{client::Host, document::Because},
     kafka::{KeyId, Role, Value},
     model::{effective::SetBy, framework::FrameworkClient},
 };

@@ -94,7 +94,7 @@ impl ValueConstraint {
             && !overrides_bases
             && config
                 .document
-                .client()
+                .layered()
                 .is_none_or(|client| !client.is_open() || client.may_override(PROCESSING_GUARANTEE));
         let (value, state) = if is_open {
             (None, " may be set elsewhere".into())

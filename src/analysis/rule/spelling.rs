@@ -13,10 +13,9 @@ use super::{
 };
 use crate::{
     base::version::Family,
-    input::document::{Document, Entry},
+    input::client::{Client, ClientEntry},
     kafka::KeyId,
-    model::effective::SetBy,
-    model::resolve::section_prefix,
+    model::{effective::SetBy, resolve::section_prefix},
 };
 
 /// Rewrites the keys in a client finding's help and fix title to the file's spelling. Keys that are not set
@@ -71,7 +70,11 @@ fn respell_for_family(rendered: &mut Rendered, cx: &ClientContext<'_>) {
 /// include any framework prefix.
 ///
 /// The correction of a `misspelled` entry keeps its prefix, so that it applies to the same clients.
-pub(super) fn respell_for_file(rendered: &mut Rendered, file: &RuleInput<'_>, misspelled: Option<Entry<'_>>) {
+pub(super) fn respell_for_file(
+    rendered: &mut Rendered,
+    file: &RuleInput<'_>,
+    misspelled: Option<ClientEntry<'_>>,
+) {
     let prefix = misspelled
         .and_then(|entry| entry.raw_key().strip_suffix(entry.key))
         .filter(|prefix| prefix.ends_with('.'));
@@ -88,7 +91,7 @@ pub(super) fn respell_for_file(rendered: &mut Rendered, file: &RuleInput<'_>, mi
     }
 }
 
-fn raw_key(document: &Document, key: &str) -> Option<String> {
+fn raw_key(document: &Client, key: &str) -> Option<String> {
     document.last(key).map(|entry| entry.raw_key().to_owned())
 }
 

@@ -2,41 +2,56 @@
 
 use super::options::Options;
 use crate::{
-    analysis::finding::FileId, base::stage::Stage, base::version::VersionSet, input::document::Document,
+    analysis::finding::{ClientId, FileId},
+    base::{stage::Stage, version::VersionSet},
+    input::client::{Client, ParsedFile},
+    kafka::Role,
     model::classify::Classification,
 };
 
 /// A file to check.
+#[derive(Clone, Copy)]
 pub struct File<'a> {
     /// The index of the file among the files of the run.
     pub id: FileId,
-    /// The index of `document` among the parts of its file, or 0 for a whole file.
-    pub part: usize,
-    /// The parsed file.
-    pub document: &'a Document,
+    /// The file with its clients.
+    pub parsed: &'a ParsedFile,
     /// The kind of configuration in the file, including its client roles.
     pub classification: &'a Classification,
 }
 
-impl<'a> File<'a> {
-    /// Returns the releases to check: `requested`, the file's declared releases, or both.
-    pub(super) fn releases(&self, requested: VersionSet, options: &Options) -> VersionSet {
-        options.certainty.releases_of(self.document, requested)
-    }
+/// One client of a file to check.
+#[derive(Clone, Copy)]
+pub(crate) struct ClassifiedClient<'a> {
+    pub(crate) id: ClientId,
+    pub(crate) client: &'a Client,
+    pub(crate) classification: &'a Classification,
+}
 
-    /// Returns the parts of the file, or the file itself if it has none.
-    pub(in crate::analysis) fn parts(&self) -> impl Iterator<Item = File<'a>> + use<'a> {
-        let Self { id, part, document, classification } = *self;
-        let parts = classification.zip_parts(document).zip(part..);
-        parts.map(move |((document, classification), part)| File { id, part, document, classification })
+impl<'a> File<'a> {
+    pub(crate) fn clients(&self) -> impl Iterator<Item = ClassifiedClient<'a>> + use<'a> {
+        let file = self.id.0;
+        let clients = self.classification.zip_clients(self.parsed).enumerate();
+        clients.map(move |(part, (client, classification))| ClassifiedClient {
+            id: ClientId { file, part },
+            client,
+            classification,
+        })
     }
 }
 
-/// The subject of a check: a file or one of its parts, the releases to check it against, and the context that
-/// the finding policy needs.
+impl ClassifiedClient<'_> {
+    /// Returns the releases to check: `requested`, the client's declared releases, or both.
+    pub(super) fn releases(&self, requested: VersionSet, options: &Options) -> VersionSet {
+        options.certainty.releases_of(self.client, requested)
+    }
+}
+
+/// A file or one of its clients, the releases to check it against, and the context that the finding policy needs.
+#[derive(Clone, Copy)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
-pub(crate) struct CheckTarget<'a> {
-    pub(crate) file: File<'a>,
+pub(crate) struct CheckTarget<T> {
+    pub(crate) subject: T,
     pub(crate) releases: VersionSet,
     /// Whether neither the user nor the project names the release.
     pub(crate) is_release_guessed: bool,
@@ -50,11 +65,14 @@ pub(crate) struct CheckTarget<'a> {
     pub(crate) path_stage: Stage,
 }
 
-impl<'a> CheckTarget<'a> {
+pub(crate) type FileTarget<'a> = CheckTarget<File<'a>>;
+pub(crate) type ClientTarget<'a> = CheckTarget<ClassifiedClient<'a>>;
+
+impl<T: Copy> CheckTarget<T> {
     /// Creates a target whose classification is trusted as if the user had specified the role.
-    pub(crate) const fn new(file: &File<'a>, releases: VersionSet) -> Self {
+    pub(crate) const fn new(subject: T, releases: VersionSet) -> Self {
         Self {
-            file: File { ..*file },
+            subject,
             releases,
             is_release_guessed: false,
             is_role_given: true,
@@ -66,16 +84,45 @@ impl<'a> CheckTarget<'a> {
 
     /// Returns a copy of this target with different releases.
     pub(crate) const fn with_releases(&self, releases: VersionSet) -> Self {
-        Self { file: File { ..self.file }, releases, ..*self }
+        Self { releases, ..*self }
     }
 
-    /// Returns a target for each part of the file, or this target if the file has no parts.
-    pub(in crate::analysis) fn parts(&self) -> impl Iterator<Item = Self> {
-        self.file.parts().map(|file| Self { file, ..*self })
+    /// Returns a target with the same releases and context for another subject.
+    pub(crate) const fn with_subject<U>(&self, subject: U) -> CheckTarget<U> {
+        let Self {
+            releases, is_release_guessed, is_role_given, is_test, is_beside_streams, path_stage, ..
+        } = *self;
+        CheckTarget {
+            subject,
+            releases,
+            is_release_guessed,
+            is_role_given,
+            is_test,
+            is_beside_streams,
+            path_stage,
+        }
+    }
+}
+
+impl<'a> FileTarget<'a> {
+    /// Returns a target for each client of the file.
+    pub(crate) fn clients(&self) -> impl Iterator<Item = ClientTarget<'a>> {
+        self.subject.clients().map(|client| self.with_subject(client))
     }
 
+    /// Returns the clients that are compared with those of other files. Of a file with parts, these are only the
+    /// connectors, because its other clients may be unrelated to the group.
+    pub(crate) fn group_members(&self) -> impl Iterator<Item = ClientTarget<'a>> {
+        let is_one_client = self.subject.parsed.parts().is_empty();
+        self.clients().filter(move |client| {
+            is_one_client || client.subject.classification.kind.role() == Some(Role::Connector)
+        })
+    }
+}
+
+impl ClientTarget<'_> {
     /// Returns a copy of this target with the releases that its file declares, if they apply.
     pub(in crate::analysis) fn with_declared_releases(&self, options: &Options) -> Self {
-        self.with_releases(self.file.releases(self.releases, options))
+        self.with_releases(self.subject.releases(self.releases, options))
     }
 }

@@ -2,7 +2,7 @@
 
 use super::input::RuleInput;
 use crate::{
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{Type, Value, java_trim},
     model::effective::is_placeholder,
 };
@@ -17,7 +17,7 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
     text.split(',').map(java_trim)
 }
 
-impl<'a> Entry<'a> {
+impl<'a> ClientEntry<'a> {
     /// Returns [`Self::marked_value`], trimmed as Kafka trims it. The result may be a placeholder.
     pub(super) fn trimmed_marked_value(self) -> &'a str {
         java_trim(self.marked_value())
@@ -46,7 +46,7 @@ impl<'a> Entry<'a> {
 
 impl<'a> RuleInput<'a> {
     /// Returns the effective entry for `key`.
-    pub(super) fn get(&self, key: &str) -> Option<Entry<'a>> {
+    pub(super) fn get(&self, key: &str) -> Option<ClientEntry<'a>> {
         self.document.last(key)
     }
 
@@ -57,7 +57,7 @@ impl<'a> RuleInput<'a> {
 
     /// Returns the trimmed value of `key`, `default` if it is unset, or `None` if its value is unknown.
     pub(super) fn value_or(&self, key: &str, default: &'a str) -> Option<&'a str> {
-        self.get(key).map_or(Some(default), Entry::literal)
+        self.get(key).map_or(Some(default), ClientEntry::literal)
     }
 
     /// Whether a key is set to an unknown value, so that its default does not apply.
@@ -66,17 +66,17 @@ impl<'a> RuleInput<'a> {
     }
 
     /// The entry for a key, if its value is known. `None` does not mean that the default applies.
-    pub(super) fn known_entry(&self, key: &str) -> Option<Entry<'a>> {
+    pub(super) fn known_entry(&self, key: &str) -> Option<ClientEntry<'a>> {
         self.get(key).filter(|entry| entry.literal().is_some())
     }
 
     /// The entry for a key, if its value is known and not blank.
-    pub(super) fn known_non_blank(&self, key: &str) -> Option<Entry<'a>> {
+    pub(super) fn known_non_blank(&self, key: &str) -> Option<ClientEntry<'a>> {
         self.known_entry(key).filter(|entry| !entry.trimmed_marked_value().is_empty())
     }
 
     /// Returns the entries that satisfy `test`, in file order.
-    pub(super) fn entries_where(&self, test: impl Fn(&Entry<'a>) -> bool) -> Vec<Entry<'a>> {
+    pub(super) fn entries_where(&self, test: impl Fn(&ClientEntry<'a>) -> bool) -> Vec<ClientEntry<'a>> {
         self.document.entries().filter(test).collect()
     }
 }

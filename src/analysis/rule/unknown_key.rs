@@ -7,7 +7,7 @@ use crate::{
         native::Foreign,
     },
     base::version::{Family, VersionSet},
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{
         KeyId,
         family::{closest_name, lookup, property},
@@ -26,7 +26,7 @@ const REPLACEMENTS: [(&str, &str, &str); 6] = [
 ];
 
 pub(super) fn report(
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     exception: &str,
     effective: &Effective<'_>,
     check: &mut FileContext<'_>,

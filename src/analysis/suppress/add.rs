@@ -3,9 +3,11 @@
 use super::comment::{is_suppression_rule, split_demand};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
-    base::sort::{group_by_key, sorted_unique},
-    base::source::{Source, Span},
-    base::text::join_and,
+    base::{
+        sort::{group_by_key, sorted_unique},
+        source::{Source, Span},
+        text::join_and,
+    },
     input::document::{Change, Document},
 };
 

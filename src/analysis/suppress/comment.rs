@@ -1,8 +1,10 @@
 //! Parses suppression directives from comments.
 
 use crate::{
-    base::rule_id,
-    base::source::{Encoding, Source, Span},
+    base::{
+        rule_id,
+        source::{Encoding, Source, Span},
+    },
     input::document::{Comment, Document},
 };
 
@@ -231,7 +233,7 @@ mod tests {
     use crate::input::reader::read;
 
     fn single_directive(bytes: &[u8]) -> Option<Result<Directive, MalformedDirective>> {
-        let mut all = parse_directives(&read(Source::new("a.properties", bytes.to_vec())));
+        let mut all = parse_directives(read(Source::new("a.properties", bytes.to_vec())).document());
         assert!(all.len() < 2);
         all.pop()
     }

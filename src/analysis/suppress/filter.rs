@@ -9,16 +9,17 @@ use super::{
     index::DirectiveIndex,
 };
 use crate::{
-    analysis::finding::{Edit, FileId, Finding},
-    analysis::rule::{
-        CommentCheck, File, Options,
-        definition::{Argument, SuppressionRule, Variant},
-        demands::{demand_named, suggest_demand},
-        message::Details,
-        rule, suggest_rule,
+    analysis::{
+        finding::{Edit, FileId, Finding},
+        rule::{
+            CommentCheck, File, Options,
+            definition::{Argument, SuppressionRule, Variant},
+            demands::{demand_named, suggest_demand},
+            message::Details,
+            rule, suggest_rule,
+        },
     },
-    base::source::Span,
-    base::version::VersionSet,
+    base::{source::Span, version::VersionSet},
     input::document::Document,
 };
 
@@ -30,7 +31,7 @@ pub fn apply(
     options: &Options,
     findings: Vec<Finding>,
 ) -> (Vec<Finding>, Vec<Suppressed>) {
-    let directives = parse_directives(file.document);
+    let directives = parse_directives(file.parsed.document());
     if directives.is_empty() {
         return (findings, Vec::new());
     }
@@ -48,7 +49,7 @@ pub fn apply(
         }
     }
 
-    let document = file.document;
+    let document = file.parsed.document();
     let index = DirectiveIndex::new(document, file.id, valid);
     let mut filter =
         SuppressionFilter { check, document, index, reported: Vec::new(), suppressed: Vec::new() };

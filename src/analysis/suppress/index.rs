@@ -4,11 +4,13 @@ use std::collections::HashMap;
 
 use super::comment::{Directive, DirectiveScope, is_suppression_rule, split_demand};
 use crate::{
-    analysis::finding::{FileId, Finding},
-    analysis::rule::{
-        demands::demand_named,
-        former_ids::{FormerId, current_and_former_ids},
-        rule,
+    analysis::{
+        finding::{FileId, Finding},
+        rule::{
+            demands::demand_named,
+            former_ids::{FormerId, current_and_former_ids},
+            rule,
+        },
     },
     input::document::Document,
 };

@@ -12,7 +12,7 @@ use crate::{
         rule::{Rule, step_to_commit},
     },
     base::{sort::sorted_unique, text::to_sentence},
-    input::{client::Effect, document::Host},
+    input::client::{Effect, Host},
     kafka::{Role, Value, key},
     model::resolve::ResolvedClient,
 };

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use crate::{
     analysis::{report::Secrets, rows::ListedClient},
     base::version::Family,
-    input::document::Host,
+    input::client::Host,
     kafka::{
         DeliveryGuarantee, HIDDEN, KeyId, Role, Value,
         family::keys::{kafka_go, sarama},
@@ -278,7 +278,10 @@ impl Assessment<'_, '_> {
     }
 
     fn is_flink(&self) -> bool {
-        self.client.document.client().is_some_and(|client| client.metadata.holder == Some(Host::Flink.name()))
+        self.client
+            .document
+            .layered()
+            .is_some_and(|client| client.metadata.holder == Some(Host::Flink.name()))
     }
 
     /// Adds the status of a guarantee. `risk` is the consequence of lacking it.

@@ -14,7 +14,7 @@ use crate::{
         rows::ListedClient,
         rule::rule,
     },
-    input::document::{Document, Entry},
+    input::client::{Client, ClientEntry},
     kafka::{DeliveryUse, Role},
 };
 
@@ -43,7 +43,7 @@ impl Hazard {
     pub(crate) fn find_all(findings: &[Finding], report: &Report) -> Vec<Self> {
         let documents = report.files.iter().map(|file| &*file.document);
         let entries =
-            documents.flat_map(|file| file.parts().iter().chain([file])).flat_map(Document::entries);
+            documents.flat_map(|file| file.parts().iter().chain([file.whole()])).flat_map(Client::entries);
         let mut hazards: Vec<_> = entries.flat_map(|entry| Self::of_entry(&entry)).collect();
 
         for finding in findings {
@@ -64,7 +64,7 @@ impl Hazard {
         hazards
     }
 
-    fn of_entry(entry: &Entry<'_>) -> Vec<Self> {
+    fn of_entry(entry: &ClientEntry<'_>) -> Vec<Self> {
         let key = to_dotted(entry.key);
         let value = entry.known_value().unwrap_or_default().trim().to_lowercase();
         let loss = |role: Role, text: String| Self {

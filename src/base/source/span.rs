@@ -12,6 +12,12 @@ pub struct Span {
 }
 
 impl Span {
+    /// Returns the span of a byte range within this span. The range is cut off at its end.
+    pub(crate) fn part(self, range: std::ops::Range<usize>) -> Self {
+        let [start, end] = [range.start, range.end].map(|at| self.start + at.min(self.len()));
+        Self::new(start, end.max(start))
+    }
+
     /// Sorts spans and joins those that overlap.
     pub(crate) fn merge_overlapping(spans: &mut Vec<Self>) {
         spans.sort_unstable();

@@ -25,15 +25,16 @@ use super::{
     settings,
 };
 use crate::{
-    analysis::fix::finish_writes_on_signal,
-    analysis::report::{MAX_FINDINGS, Report},
-    analysis::rows::Requirement,
+    analysis::{
+        fix::finish_writes_on_signal,
+        report::{MAX_FINDINGS, Report},
+        rows::Requirement,
+    },
     base::text::pluralize,
     engine::lint::{Check, Detail, Notices, Overrides, Purpose, Run, RunOptions},
-    input::document::Host,
+    input::client::Host,
     render::check::Format,
-    workspace::git::Git,
-    workspace::rendering::Renderer,
+    workspace::{git::Git, rendering::Renderer},
 };
 
 /// Checks the files and writes the findings.
@@ -170,7 +171,7 @@ fn overrides(args: &CheckArgs) -> Overrides {
 
 /// Keeps `--fix` from printing a log that it read from standard input.
 fn withhold_piped_log(run: &mut Run, terminal: &mut Terminal) {
-    if run.piped.as_ref().is_some_and(|piped| Host::of(piped) == Some(Host::Log)) {
+    if run.piped.as_ref().is_some_and(|piped| Host::of_file(piped) == Some(Host::Log)) {
         run.piped = None;
         terminal.note("standard input is a log, so it is neither fixed nor printed");
     }

@@ -1,16 +1,19 @@
 //! Finds the rules related to a key, from their conditions or from the findings in their examples.
 
 use crate::{
-    analysis::finding::FileId,
-    analysis::rule::{
-        File, Foreign, Options, Rule, RuleSet, check, check_together,
-        definition::{GuaranteeRef, KeyRef, KeyTest, NativeRule, NumericExpr, Predicate, RuleExample},
-        rules,
+    analysis::{
+        finding::FileId,
+        rule::{
+            File, Foreign, Options, Rule, RuleSet, check, check_together,
+            definition::{GuaranteeRef, KeyRef, KeyTest, NativeRule, NumericExpr, Predicate, RuleExample},
+            rules,
+        },
     },
-    base::source::Source,
-    base::version::{Version, VersionSet},
-    input::document::Document,
-    input::reader::read,
+    base::{
+        source::Source,
+        version::{Version, VersionSet},
+    },
+    input::{client::ParsedFile, reader::read},
     kafka::{KeyId, key::ENABLE_IDEMPOTENCE},
     model::classify::{Classification, classify_as},
 };
@@ -94,7 +97,7 @@ fn example_reports_key(rule: &'static Rule, example: &RuleExample, key: &str) ->
     options.rules.set(rule, true);
     let clients = VersionSet::one(example.client.unwrap_or(Version::NEWEST));
 
-    let read: Vec<(Document, Classification)> = example
+    let read: Vec<(ParsedFile, Classification)> = example
         .files
         .iter()
         .map(|(role, text)| {
@@ -105,8 +108,7 @@ fn example_reports_key(rule: &'static Rule, example: &RuleExample, key: &str) ->
         .collect();
     let files = read.iter().enumerate().map(|(index, (document, classification))| File {
         id: FileId(index),
-        part: 0,
-        document,
+        parsed: document,
         classification,
     });
 

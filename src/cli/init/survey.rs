@@ -66,10 +66,10 @@ impl Survey {
 
             let is_in_doubt = |part| !task.applied.certainty.in_doubt_for(part).is_empty();
             survey.add_configuration(
-                task.applied.releases_for(&document),
-                document.parts_or_self().iter().any(is_in_doubt),
+                task.applied.releases_for_file(&document),
+                document.clients().iter().any(is_in_doubt),
             );
-            for part in document.parts_or_self() {
+            for part in document.clients() {
                 survey.add_build(task.applied.releases_for(part));
             }
         }

@@ -204,7 +204,7 @@ fn emit_release_notes(
     let files = owners.iter().map(|id| (&*run.tasks[*id].applied, &*run.report.file(*id).document));
     // The output gives no reason, so a note about an unclear build file is still needed.
     let files = files.filter(|(applied, document)| {
-        !is_in_output || applied.releases_for(document).from != ReleaseOrigin::Nobody
+        !is_in_output || applied.releases_for_file(document).from != ReleaseOrigin::Nobody
     });
     report_releases(files, options.detail, notices);
 }

@@ -20,8 +20,9 @@ use super::{
     },
 };
 use crate::{
-    analysis::report::Report, base::vfs::FileSystem, input::assembly::EditorTexts, input::document::Document,
-    input::reader::is_candidate,
+    analysis::report::Report,
+    base::vfs::FileSystem,
+    input::{assembly::EditorTexts, client::ParsedFile, reader::is_candidate},
 };
 
 /// A file that is open in an editor. Unlike on the command line, a build file does not select its whole
@@ -77,7 +78,7 @@ impl SingleFile {
 
     /// Loads every client that takes settings from this file, grouped by owning file. Returns `None` if
     /// loading fails.
-    pub(crate) fn clients(&self) -> Option<Vec<(Arc<Task>, Arc<Document>)>> {
+    pub(crate) fn clients(&self) -> Option<Vec<(Arc<Task>, Arc<ParsedFile>)>> {
         Some(load_requested(&self.request, &mut NoNotices).ok()?.0)
     }
 }

@@ -46,7 +46,7 @@ impl Simulation {
     ) -> Result<Self, Error> {
         let context = Context::of(reading, brokers)?;
         let files = reading.read(notices);
-        note_releases(files.iter().map(|(task, document)| task.applied.releases_for(document)), notices);
+        note_releases(files.iter().map(|(task, document)| task.applied.releases_for_file(document)), notices);
 
         let mut configs = Vec::new();
         for (task, document) in &files {

@@ -11,7 +11,7 @@ use crate::{
     },
     base::version::{Version, VersionSet},
     engine::lint::{Brokers, Context, Error, Notices, Reading, ReleaseOrigin, ReleaseSpec, Scope, Task},
-    input::document::{Document, Host},
+    input::client::{Client, Host, ParsedFile},
     kafka::key,
     model::{
         classify::Classification,
@@ -55,7 +55,7 @@ struct SideFile {
     /// The file's index in [`Sides::report`].
     id: FileId,
     task: Arc<Task>,
-    document: Arc<Document>,
+    document: Arc<ParsedFile>,
     classification: Classification,
     release: Version,
 }
@@ -94,7 +94,7 @@ impl Diff {
 
             for (position, file) in side.files.iter_mut().enumerate() {
                 let applied = || {
-                    let releases = file.task.applied.releases_for(&file.document).clients;
+                    let releases = file.task.applied.releases_for_file(&file.document).clients;
                     // A build or an image is better evidence than a `client` that it contradicts.
                     let known = releases.difference(file.task.applied.certainty.named);
                     if is_one_file || known.is_empty() { releases } else { known }
@@ -136,7 +136,7 @@ impl Side {
         Ok(Some(side).filter(|side| !side.files.is_empty()))
     }
 
-    fn file_of(&self, client: &Document) -> &SideFile {
+    fn file_of(&self, client: &Client) -> &SideFile {
         let mut files = self.files.iter();
         files.find(|file| file.document.source().name() == client.source().name()).unwrap_or(&self.files[0])
     }
@@ -170,7 +170,7 @@ impl Side {
 
 impl SideFile {
     fn as_rule_file(&self) -> File<'_> {
-        File { id: self.id, part: 0, document: &self.document, classification: &self.classification }
+        File { id: self.id, parsed: &self.document, classification: &self.classification }
     }
 }
 
@@ -248,7 +248,7 @@ impl Sides {
                 compared.iter().map(|pair| pair.given[side]).any(|client| {
                     let is_other_profile = || {
                         client_name(client.document) == client_name(config.document)
-                            && config.document.profile(None) != client.document.profile(None)
+                            && config.document.profile() != client.document.profile()
                     };
                     client.subject.role == config.role
                         && (std::ptr::eq(client.document, config.document) || is_other_profile())
@@ -320,6 +320,6 @@ impl Sides {
 }
 
 #[cfg(feature = "system")]
-fn client_name(client: &Document) -> Option<&str> {
-    client.client()?.name.as_deref()
+fn client_name(client: &Client) -> Option<&str> {
+    client.layered()?.name.as_deref()
 }

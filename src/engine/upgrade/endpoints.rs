@@ -5,7 +5,7 @@ use crate::engine::lint::{BaseReleases, Scope};
 use crate::{
     base::version::{Family, Version},
     engine::lint::{Error, Notices, ReleaseOrigin, ReleaseSelection, ReleaseSpec, Task},
-    input::document::Document,
+    input::client::ParsedFile,
 };
 
 /// Selects the current and the target release of each file in an upgrade.
@@ -41,7 +41,7 @@ impl UpgradeEndpoints {
     }
 
     /// Returns a file's current release, which the file itself may declare, and its target release.
-    pub(super) fn for_file(&self, task: &Task, document: &Document) -> Result<[Version; 2], Error> {
+    pub(super) fn for_file(&self, task: &Task, document: &ParsedFile) -> Result<[Version; 2], Error> {
         let file = &task.input.shown;
         #[cfg(feature = "system")]
         if let Some(before) = &self.before {
@@ -56,17 +56,17 @@ impl UpgradeEndpoints {
             ]);
         }
 
-        let mut read_as = task.applied.releases_for(document);
+        let mut read_as = task.applied.releases_for_file(document);
         let family = self.to.map_or(read_as.clients.family(), Version::family);
         read_as.clients = read_as.clients.of_family(family);
         Ok([release_in_use(&read_as, file)?, self.to.unwrap_or(Version::newest_of(family))])
     }
 
     /// Returns the target release's client family if the file does not use that family, and `None` otherwise.
-    pub(super) fn missing_family(&self, task: &Task, document: &Document) -> Option<Family> {
+    pub(super) fn missing_family(&self, task: &Task, document: &ParsedFile) -> Option<Family> {
         self.to
             .map(Version::family)
-            .filter(|family| task.applied.releases_for(document).clients.of_family(*family).is_empty())
+            .filter(|family| task.applied.releases_for_file(document).clients.of_family(*family).is_empty())
     }
 }
 

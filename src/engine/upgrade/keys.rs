@@ -161,9 +161,10 @@ fn ignored_or_deprecated_keys<'a>(
 
     // Only the client's own part: checking the whole file for each of its clients takes quadratic time.
     let client_part =
-        file.classification.zip_parts(file.document).find(|(part, _)| std::ptr::eq(*part, client.document));
-    let (document, classification) = client_part.unwrap_or((file.document, file.classification));
-    let findings = check(&File { id: file.id, part: 0, document, classification }, path.releases(), &options);
+        file.classification.zip_clients(file.parsed).find(|(part, _)| std::ptr::eq(*part, client.document));
+    let (document, classification) = client_part.unwrap_or((file.parsed.whole(), file.classification));
+    let parsed = &document.clone().into();
+    let findings = check(&File { id: file.id, parsed, classification }, path.releases(), &options);
 
     let is_new =
         |finding: &&Finding| finding.clients.contains(to.version) && !finding.clients.contains(from.version);

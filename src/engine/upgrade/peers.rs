@@ -8,25 +8,25 @@ use std::{
 
 use super::adopt;
 use crate::{
-    base::source::Source,
-    base::version::Version,
+    base::{source::Source, version::Version},
     engine::lint::{Error, Lookup, NoNotices, files, load_clients},
-    input::client::{FileSpan, LayerSetting, LayeredClient},
-    input::document::{Document, Entry},
-    model::classify::{Classification, classify},
-    model::resolve::{ClientConfig, ClientRef},
+    input::client::{Client, ClientEntry, FileSpan, LayerSetting, LayeredClient, ParsedFile},
+    model::{
+        classify::{Classification, classify},
+        resolve::{ClientConfig, ClientRef},
+    },
 };
 
 /// All clients, under any profile, that share a file with the clients being upgraded.
 #[derive(Default)]
-pub(super) struct Peers(Vec<(Arc<Document>, Classification)>);
+pub(super) struct Peers(Vec<(Arc<ParsedFile>, Classification)>);
 
 impl Peers {
     pub(super) fn load<'a>(
-        documents: impl Iterator<Item = &'a Document>,
+        documents: impl Iterator<Item = &'a ParsedFile>,
         lookup: &Lookup,
     ) -> Result<Self, Error> {
-        let clients = documents.flat_map(Document::parts).filter_map(Document::client);
+        let clients = documents.flat_map(ParsedFile::parts).filter_map(Client::layered);
         let names: BTreeSet<&str> = clients.flat_map(LayeredClient::sources).map(Source::name).collect();
         let inputs =
             names.into_iter().map(|name| files::named_input(Path::new(name), &lookup.here)).collect();
@@ -39,16 +39,16 @@ impl Peers {
     }
 
     /// Returns the other clients that read `file`, and the other profiles of its clients.
-    pub(super) fn for_file(&self, file: &Document) -> Vec<ClientConfig<'_>> {
-        let file_clients = file.parts().iter().filter_map(Document::client);
+    pub(super) fn for_file(&self, file: &ParsedFile) -> Vec<ClientConfig<'_>> {
+        let file_clients = file.parts().iter().filter_map(Client::layered);
         let applications: HashSet<&String> =
             file_clients.filter_map(|client| client.application.id.as_ref()).collect();
-        let profiles: HashSet<Option<&str>> = file.parts().iter().map(|part| part.profile(None)).collect();
+        let profiles: HashSet<Option<&str>> = file.parts().iter().map(|part| part.profile()).collect();
         let name = file.source().name();
 
-        let is_peer = |part: &Document| {
-            let Some(client) = part.client() else { return false };
-            let is_being_upgraded = part.source().name() == name && profiles.contains(&part.profile(None));
+        let is_peer = |part: &Client| {
+            let Some(client) = part.layered() else { return false };
+            let is_being_upgraded = part.source().name() == name && profiles.contains(&part.profile());
             if is_being_upgraded {
                 return false;
             }
@@ -67,9 +67,14 @@ impl Peers {
 }
 
 /// Whether an entry can be removed without changing the effective value for its client or any of `peers`.
-pub(super) fn is_removable(entry: Entry<'_>, peers: &[ClientRef<'_>], from: Version, to: Version) -> bool {
+pub(super) fn is_removable(
+    entry: ClientEntry<'_>,
+    peers: &[ClientRef<'_>],
+    from: Version,
+    to: Version,
+) -> bool {
     let location = FileSpan::from(entry);
-    let is_same = |other: &Entry<'_>| {
+    let is_same = |other: &ClientEntry<'_>| {
         let other = FileSpan::from(*other);
         (other.source.name(), other.span) == (location.source.name(), location.span)
     };
@@ -79,17 +84,17 @@ pub(super) fn is_removable(entry: Entry<'_>, peers: &[ClientRef<'_>], from: Vers
             may_shadow_a_value(entry) || !adopt::redundant_entries(peer, from, to).contains(&entry.index)
         })
     };
-    location.source.name() == entry.document().source().name()
+    location.source.name() == entry.client().source().name()
         && !may_shadow_a_value(entry)
         && !peers.iter().any(is_needed_by)
 }
 
 /// Whether the entry may override a value in a lower layer, which removing it would expose.
-fn may_shadow_a_value(entry: Entry<'_>) -> bool {
+fn may_shadow_a_value(entry: ClientEntry<'_>) -> bool {
     if entry.setting().and_then(LayerSetting::location).is_some_and(|at| at.overridden.is_some()) {
         return true;
     }
-    entry.document().client().is_some_and(|client| {
+    entry.client().layered().is_some_and(|client| {
         client.is_open() || client.settings().filter(|other| other.key == entry.key).count() > 1
     })
 }

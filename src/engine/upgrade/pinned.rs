@@ -4,19 +4,26 @@ use std::collections::HashMap;
 
 use super::run::ClientUpgrade;
 use crate::{
-    analysis::finding::{Edit, FileId},
-    analysis::fix::{apply_edits, encode_edit_text, verify},
-    base::source::{Source, Span},
-    base::version::Family,
-    input::document::{Change, Document, NewEntry},
-    input::reader,
+    analysis::{
+        finding::{Edit, FileId},
+        fix::{apply_edits, encode_edit_text, verify},
+    },
+    base::{
+        source::{Source, Span},
+        version::Family,
+    },
+    input::{
+        client::{Client, ParsedFile},
+        document::{Change, NewEntry},
+        reader,
+    },
     kafka::Role,
 };
 
 /// A file after the insertion of pins, the settings that preserve its clients' behaviour.
 pub struct PinnedFile {
     /// The edited document.
-    pub document: Document,
+    pub document: ParsedFile,
     /// The inserted lines, in file order.
     pub added: Vec<AddedLines>,
     /// The lines that could not be inserted safely and must be added manually, in the file's syntax.
@@ -38,7 +45,7 @@ const COMMENT_WIDTH: usize = 78;
 impl PinnedFile {
     /// Inserts the pins of `clients` into `current`. All the clients belong to `original`, and `current` is
     /// that file after any entries have been removed.
-    pub fn of(current: Document, clients: &[ClientUpgrade<'_>], original: &Document) -> Self {
+    pub fn of(current: ParsedFile, clients: &[ClientUpgrade<'_>], original: &ParsedFile) -> Self {
         let mut pinned = Self { document: current, added: Vec::new(), by_hand: Vec::new() };
         let mut inserted = InsertedSpans::default();
         for batch in insertion_batches(clients, original) {
@@ -94,23 +101,23 @@ struct PinInsertion<'a> {
 }
 
 impl PinInsertion<'_> {
-    fn is_present_in(&self, file: &Document) -> bool {
+    fn is_present_in(&self, file: &ParsedFile) -> bool {
         self.target(file).is_some_and(|(part, key)| part.last(&key).is_some())
     }
 
     /// Returns the document that takes the pin, and its key there. For a declared client, that is its last own file.
-    fn target<'d>(&self, file: &'d Document) -> Option<(&'d Document, String)> {
+    fn target<'d>(&self, file: &'d ParsedFile) -> Option<(&'d Client, String)> {
         let client = self.part.document;
         match client.declared() {
             Some(declared) if declared.may_disturb_others(&self.key) => None,
             None if !client.is_whole_file() || !client.is_part() => {
                 Some((self.part.find(file)?, self.key.clone()))
             }
-            _ => Some((file, client.name_of(&self.key))),
+            _ => Some((file.whole(), client.name_of(&self.key))),
         }
     }
 
-    fn to_change(&self, file: &Document) -> Option<Change> {
+    fn to_change(&self, file: &ParsedFile) -> Option<Change> {
         let (part, key) = self.target(file)?;
         part.with_entry(None, NewEntry { key: &key, value: &self.value, because: &self.reason })
     }
@@ -121,7 +128,7 @@ impl PinInsertion<'_> {
 /// inserted one at a time.
 fn insertion_batches<'a>(
     clients: &'a [ClientUpgrade<'_>],
-    original: &Document,
+    original: &ParsedFile,
 ) -> Vec<Vec<PinInsertion<'a>>> {
     let mut batches = Vec::<Vec<_>>::new();
     let mut next_batches = HashMap::new();
@@ -150,25 +157,25 @@ fn insertion_batches<'a>(
 #[derive(Clone, Copy)]
 struct PartLocator<'a> {
     index: Option<usize>,
-    document: &'a Document,
+    document: &'a Client,
 }
 
 impl<'a> PartLocator<'a> {
-    fn of(original: &Document, document: &'a Document) -> Self {
+    fn of(original: &ParsedFile, document: &'a Client) -> Self {
         Self { index: original.parts().iter().position(|part| std::ptr::eq(part, document)), document }
     }
 
     /// Finds this part in the edited file. Returns `None` if there is no unambiguous match.
-    fn find<'d>(&self, edited: &'d Document) -> Option<&'d Document> {
-        let Some(index) = self.index else { return Some(edited) };
+    fn find<'d>(&self, edited: &'d ParsedFile) -> Option<&'d Client> {
+        let Some(index) = self.index else { return Some(edited.whole()) };
         // Read again without the run's options, a plain librdkafka file has no parts.
-        let is_whole_file = self.document.client().is_some_and(|client| client.name.is_none());
+        let is_whole_file = self.document.layered().is_some_and(|client| client.name.is_none());
         if is_whole_file && self.document.family() != Family::Java && edited.parts().is_empty() {
-            return Some(edited);
+            return Some(edited.whole());
         }
 
-        let identity = |part: &Document| (part.client_kind(), part.label(), part.file_name().to_owned());
-        let is_same = |part: &&Document| identity(part) == identity(self.document);
+        let identity = |part: &Client| (part.client_kind(), part.label(), part.file_name().to_owned());
+        let is_same = |part: &&Client| identity(part) == identity(self.document);
         edited.parts().get(index).filter(is_same).or_else(|| {
             let mut same = edited.parts().iter().filter(is_same);
             let first = same.next()?;
@@ -218,7 +225,7 @@ impl InsertedSpans {
 }
 
 /// Applies `changes` and reparses the file. Returns `None` if they cannot be applied or fail verification.
-pub(super) fn apply_changes(document: &Document, changes: Vec<Change>) -> Option<Document> {
+pub(super) fn apply_changes(document: &ParsedFile, changes: Vec<Change>) -> Option<ParsedFile> {
     let source = document.source();
     let edits: Vec<Edit> = changes.into_iter().map(|change| Edit::of(FileId(0), change)).collect();
     let after = reader::reread(document, Source::new(source.name(), apply_edits(source, &edits)?));

@@ -9,10 +9,12 @@ use super::{
 };
 use crate::{
     base::version::{Version, release},
-    input::document::Document,
+    input::client::Client,
     kafka::{KeyId, Value, key},
-    model::effective::{Effective, Refusal},
-    model::resolve::ClientRef,
+    model::{
+        effective::{Effective, Refusal},
+        resolve::ClientRef,
+    },
 };
 
 /// An explicit setting that preserves a value which the upgrade would otherwise change.
@@ -223,11 +225,11 @@ fn find_conflict(
     others: &[(&ClientRef<'_>, Effective<'_>)],
 ) -> Option<String> {
     let is_open = |client_ref: &ClientRef<'_>| {
-        client_ref.document.client().is_some_and(|client| client.may_override(key))
+        client_ref.document.layered().is_some_and(|client| client.may_override(key))
     };
 
     // A profile or a later declared file that sets exactly the same property name overrides the pin.
-    let overrides_pin = |other: &Document| {
+    let overrides_pin = |other: &Client| {
         let pinned = client_ref.document;
         let Some(entry) = other.last(key).filter(|entry| entry.raw_key() == pinned.name_of(key)) else {
             return false;
@@ -236,13 +238,13 @@ fn find_conflict(
             other.declared().into_iter().flat_map(|client| &client.files).map(|layer| layer.file.name());
         let mut later = files.skip_while(|name| *name != pinned.source().name()).skip(1);
         let is_in_later_file = later.any(|name| name == entry.source().name());
-        is_in_later_file || (pinned.profile(None).is_none() && other.profile(None).is_some())
+        is_in_later_file || (pinned.profile().is_none() && other.profile().is_some())
     };
 
     // The pin goes into the same application files that a client read only from container variables lacks.
-    let lacks_only_files = |other: &Document| {
+    let lacks_only_files = |other: &Client| {
         other
-            .client()
+            .layered()
             .is_some_and(|client| client.application.lacks_own_files && client.open_reasons().count() == 1)
     };
 

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     base::source::Span,
-    input::document::{Document, Entry},
+    input::client::{ClientEntry, ParsedFile},
     model::effective::Setting,
 };
 
@@ -21,8 +21,8 @@ pub struct RewriteOptions {
 
 impl RewriteOptions {
     /// Returns the edited document. A pin that cannot be inserted in the file's syntax is omitted.
-    pub fn apply(self, document: &Document, clients: &[ClientUpgrade<'_>]) -> Document {
-        let mut current = document.copy();
+    pub fn apply(self, document: &ParsedFile, clients: &[ClientUpgrade<'_>]) -> ParsedFile {
+        let mut current = document.clone();
         if self.adopt {
             let removals = removable_entries(clients).into_iter().filter_map(|entry| entry.removal_edit());
             current = apply_changes(&current, removals.collect()).unwrap_or(current);
@@ -32,10 +32,10 @@ impl RewriteOptions {
 }
 
 /// Returns the entries that repeat a default for every client of the file that reads them.
-fn removable_entries<'a>(clients: &[ClientUpgrade<'a>]) -> Vec<Entry<'a>> {
+fn removable_entries<'a>(clients: &[ClientUpgrade<'a>]) -> Vec<ClientEntry<'a>> {
     // Entry indices are local to each part of a file.
     let entry = |client: &ClientUpgrade<'a>, index: usize| client.given.document.entry(index);
-    let mut entries: Vec<Entry<'a>> = Vec::new();
+    let mut entries: Vec<ClientEntry<'a>> = Vec::new();
     for client in clients {
         for new in client.adopt.iter().map(|index| entry(client, *index)) {
             if entries.iter().all(|listed| listed.key_span != new.key_span) {

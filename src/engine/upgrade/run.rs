@@ -16,18 +16,24 @@ use super::{
     wanted_guarantee::{self, ProvidedOn, WantedGuarantee},
 };
 use crate::{
-    analysis::finding::{FileId, Finding, Outcome},
-    analysis::report::{Report, ReportedFile},
-    analysis::rule::{File, rule_for_refusal},
-    base::text::pluralize,
-    base::version::{Version, VersionSet},
+    analysis::{
+        finding::{FileId, Finding, Outcome},
+        report::{Report, ReportedFile},
+        rule::{File, rule_for_refusal},
+    },
+    base::{
+        text::pluralize,
+        version::{Version, VersionSet},
+    },
     engine::lint::{
         Brokers, ClientFindings, Context, Error, Notices, Reading, Scope, Task, files::InputSource, replace,
     },
-    input::document::{Document, Host},
-    model::classify::Classification,
-    model::effective::{Effective, Refusal},
-    model::resolve::{ClientConfig, ClientRef, PairedBy, PairingKey, pair_clients},
+    input::client::{Client, Host, ParsedFile},
+    model::{
+        classify::Classification,
+        effective::{Effective, Refusal},
+        resolve::{ClientConfig, ClientRef, PairedBy, PairingKey, pair_clients},
+    },
 };
 
 /// A request to analyse the upgrade of a set of files to another release.
@@ -166,7 +172,7 @@ pub fn reports_failure(
     finding: &Finding,
     refusal: &Refusal,
     after: &Effective<'_>,
-    document: &Document,
+    document: &Client,
 ) -> bool {
     rule_for_refusal(refusal, after, document).map_or_else(
         || {
@@ -307,7 +313,7 @@ impl LoadedUpgrade {
         let Some(first) = clients.first() else { return Vec::new() };
         let UpgradeFile { task, classification, from, to } = &self.files[first.file.0];
         let document = &self.report.files[first.file].document;
-        let file = File { id: first.file, part: 0, document, classification };
+        let file = File { id: first.file, parsed: document, classification };
         let findings = self.context.findings_by_client(task, &file, [*from, *to].into_iter().collect());
         let subjects = self.peers.for_file(document);
         let peers: Vec<ClientRef<'_>> =
@@ -337,7 +343,7 @@ impl LoadedUpgrade {
 
         // Connectors and clients in code are each pinned separately.
         let is_in_code =
-            client_ref.document.client().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
+            client_ref.document.layered().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
         let is_pinned_separately = is_in_code || client_ref.subject.role == crate::kafka::Role::Connector;
         let is_affected = |other: &ClientRef<'_>| {
             !is_pinned_separately || std::ptr::eq(other.document, client_ref.document)
@@ -410,7 +416,7 @@ impl LoadedUpgrade {
     #[cfg(feature = "system")]
     pub(crate) fn may_edit(&self, id: FileId, clients: &[ClientUpgrade<'_>]) -> bool {
         let UpgradeFile { task, classification, to, .. } = &self.files[id.0];
-        let file = File { id, part: 0, document: &self.report.file(id).document, classification };
+        let file = File { id, parsed: &self.report.file(id).document, classification };
         let editable = self.context.editable_parts(task, &file, VersionSet::one(*to));
         let mut edited =
             clients.iter().filter(|client| !client.pins.lines.is_empty() || !client.adopt.is_empty());
@@ -443,7 +449,7 @@ impl LoadedUpgrade {
     }
 
     /// Overwrites a file with the contents of `new`, unless they are unchanged.
-    pub fn write(&self, file: FileId, new: &Document) -> Result<(), Error> {
+    pub fn write(&self, file: FileId, new: &ParsedFile) -> Result<(), Error> {
         let old = self.report.file(file).source();
         if old.bytes() == new.source().bytes() {
             Ok(())
@@ -464,16 +470,16 @@ impl LoadedUpgrade {
 
 /// Drops the pins that a profile-specific client inherits from its base configuration.
 fn drop_inherited_pins(clients: &mut [ClientUpgrade<'_>]) {
-    let application = |client: &ClientUpgrade<'_>| client.given.document.client()?.application.id.clone();
+    let application = |client: &ClientUpgrade<'_>| client.given.document.layered()?.application.id.clone();
     let (bases, variants): (Vec<usize>, Vec<usize>) = (0..clients.len())
         .filter(|index| application(&clients[*index]).is_some())
-        .partition(|index| clients[*index].given.document.profile(None).is_none());
+        .partition(|index| clients[*index].given.document.profile().is_none());
 
     let key = |index: &usize| {
         let client = &clients[*index].given;
         let service = client
             .document
-            .client()
+            .layered()
             .and_then(|layered| layered.application.id.as_deref())
             .unwrap_or_default();
         PairingKey { service, ..PairingKey::from(client) }

@@ -10,7 +10,7 @@ use super::{pipeline::LocatedPipeline, rejection::WindowFinding, sizer::Sizer, t
 use crate::{
     analysis::{
         finding::{Clause, ClientId, Finding},
-        rule::{DowngradeReason, Options, check_each_client, rule},
+        rule::{DowngradeReason, Options, check_client, rule},
     },
     base::rule_id,
     engine::lint::{
@@ -18,7 +18,7 @@ use crate::{
         load::{inventory::Inventory, loaded::LoadedFile},
         rules::{deployed::DeployedClients, only_broker::sets_transaction_limit},
     },
-    input::{client::ExactlyOnceSink, document::Document},
+    input::client::{Client, ExactlyOnceSink},
     txn_window::{
         inputs::{BROKER_MAX_KEY, InputName},
         keys::window_key,
@@ -60,8 +60,8 @@ pub(super) fn check(
 
         let file = &inventory.files[client.id.file];
         let rules = rule(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM).into_iter().collect();
-        let target = context.target(&file.task, &file.client(client.id), client.listed.releases);
-        let findings = check_each_client(&target, &Options { facts, rules, ..context.options(&file.task) });
+        let target = context.client_target(&file.task, file.client(client.id), client.listed.releases);
+        let findings = check_client(&target, &Options { facts, rules, ..context.options(&file.task) });
 
         let clients = [vec![client.id], client.merged].concat();
         let findings = findings.into_iter().map(|finding| WindowFinding {
@@ -92,7 +92,7 @@ fn paths_to_check(inventory: &Inventory, sizer: &Sizer<'_>) -> HashSet<PathBuf> 
     files.map(|file| inventory.cache.path(file.document.source())).collect()
 }
 
-fn sets_timeout(client: &Document) -> bool {
+fn sets_timeout(client: &Client) -> bool {
     let mut keys = client.entries().map(|entry| entry.key).filter(|key| key.contains("ransaction"));
     ExactlyOnceSink::of(client).is_some()
         || keys.any(|key| matches!(window_key(key), Some((_, Some(InputName::Timeout)))))

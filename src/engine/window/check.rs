@@ -38,7 +38,10 @@ use crate::{
         },
         rules::deployed::{DeployedClient, DeployedClients},
     },
-    input::document::{Document, Gap, GapKind},
+    input::{
+        client::Client,
+        document::{Gap, GapKind},
+    },
     kafka::Role,
     txn_window::{answer::SolveError, driver::Driver, inputs::InputName, sources::Origin},
     workspace::{git::display_path_in, project::Pipeline},
@@ -210,7 +213,7 @@ impl WindowResults {
         match &saved.window.status {
             WindowStatus::Fits | WindowStatus::Uncertain(_) | WindowStatus::CutShort => {
                 let part = saved.client.id.map(|id| id.document(&inventory.files));
-                Fit::of_passing(&saved.window, part.and_then(Document::client))
+                Fit::of_passing(&saved.window, part.and_then(Client::layered))
             }
             WindowStatus::Rejected => Fit::Rejected,
             WindowStatus::Invalid(error @ SolveError::Input(_, None | Some(Origin::Project { .. }))) => {

@@ -3,8 +3,8 @@
 use crate::{
     base::source::{Source, Span},
     input::{
-        client::{ExactlyOnceSink, FileSpan},
-        document::{Change, Document, Entry},
+        client::{Client, ClientEntry, ExactlyOnceSink, FileSpan},
+        document::Change,
         reader,
     },
 };
@@ -16,8 +16,8 @@ fn line_before(source: &Source, offset: usize) -> Option<(&str, usize)> {
 }
 
 /// Returns the indentation of an entry's line, or `usize::MAX` if the entry is not in code.
-pub(super) fn indentation(entry: Entry<'_>) -> usize {
-    let (source, span) = entry.document().locate(entry.key_span);
+pub(super) fn indentation(entry: ClientEntry<'_>) -> usize {
+    let (source, span) = entry.client().locate(entry.key_span);
     if !reader::is_source_code(source.file_name()) {
         return usize::MAX;
     }
@@ -25,7 +25,7 @@ pub(super) fn indentation(entry: Entry<'_>) -> usize {
 }
 
 /// Adds `setProperty` to the builder of a Flink sink, before the call that selects exactly-once.
-pub(super) fn insert_builder_call(sink: &Document, key: &str, value: &str) -> Option<(Source, Change)> {
+pub(super) fn insert_builder_call(sink: &Client, key: &str, value: &str) -> Option<(Source, Change)> {
     let FileSpan { source, span } = &ExactlyOnceSink::of(sink)?.guarantee;
     let receiver = line_before(source, span.start)?.0.strip_suffix('.')?;
     let indent = if receiver.trim().is_empty() { format!("\n{receiver}") } else { String::new() };
@@ -35,9 +35,13 @@ pub(super) fn insert_builder_call(sink: &Document, key: &str, value: &str) -> Op
 
 /// Returns an edit that inserts a line setting `key` next to `entry`, copying its style:
 /// `props.put(key, value);` or `key: value,`.
-pub(super) fn insert_similar_line(entry: Entry<'_>, key: &str, value: &str) -> Option<(Source, Change)> {
-    let (source, key_span) = entry.document().locate(entry.key_span);
-    let (_, value_span) = entry.document().locate(entry.value_span);
+pub(super) fn insert_similar_line(
+    entry: ClientEntry<'_>,
+    key: &str,
+    value: &str,
+) -> Option<(Source, Change)> {
+    let (source, key_span) = entry.client().locate(entry.key_span);
+    let (_, value_span) = entry.client().locate(entry.value_span);
     let (before, start) = line_before(source, key_span.start)?;
     let between = source.borrowed_text(Span::new(key_span.end, value_span.start.max(key_span.end)))?;
     let after = source.bytes().get(value_span.end..)?.split(|byte| *byte == b'\n').next()?;
@@ -70,8 +74,8 @@ pub(super) fn insert_similar_line(entry: Entry<'_>, key: &str, value: &str) -> O
 }
 
 /// Replaces a value in code that consists only of literals, such as `10 * 60 * 1000 + ""`.
-pub(super) fn replace_arithmetic(entry: Entry<'_>, value: &str) -> Option<(Source, Change)> {
-    let (source, span) = entry.document().locate(entry.value_span);
+pub(super) fn replace_arithmetic(entry: ClientEntry<'_>, value: &str) -> Option<(Source, Change)> {
+    let (source, span) = entry.client().locate(entry.value_span);
     if !reader::is_source_code(source.file_name()) {
         return None;
     }

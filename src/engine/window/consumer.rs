@@ -1,7 +1,5 @@
 //! Chooses the consumer whose poll interval bounds a producer's transactions.
 
-use std::sync::Arc;
-
 use super::{
     error::SizingError,
     loaders::group_by_loaded_file,
@@ -47,7 +45,7 @@ pub(super) fn add_paired(
     let release = client.listed.releases.newest()?;
     let consumers = client.consumers.iter().filter(|(_, document)| document.family() == release.family());
     let consumers: Vec<_> = consumers
-        .map(|(task, document)| Participant::new(Role::Consumer, task, &task.input, Arc::clone(document)))
+        .map(|(task, document)| Participant::new(Role::Consumer, task, &task.input, document.clone()))
         .collect();
     let mut consumers = group_by_loaded_file(&consumers);
     for consumer in &mut consumers {

@@ -164,7 +164,7 @@ impl<'a> TimeoutWriter<'a> {
     /// Returns the candidate edits that set the timeout, least intrusive first.
     pub(super) fn possible_edits(&self, timeout: Millis) -> Vec<PossibleEdit> {
         let owner = &self.owner;
-        let document = &*owner.document;
+        let document = &owner.document;
         let value = timeout.get().to_string();
         let Some(key) = owner.new_timeout_key(self.release) else { return Vec::new() };
 
@@ -203,13 +203,13 @@ impl<'a> TimeoutWriter<'a> {
     /// Returns the ways to add a setting to a client in code: first in a file that it loads, and then in the code itself.
     fn new_lines_for_code(&self, key: &str, value: &str) -> Vec<(Source, Change)> {
         let owner = &self.owner;
-        let document = &*owner.document;
+        let document = &owner.document;
         let mut lines = Vec::new();
 
         // A file that git ignores is refused, and so gives the reason if the code takes no line either.
         let ignored = owner.always_loaded_files().next_back().filter(|file| self.sizer.is_ignored(file));
         if let Some(file) = owner.file_for_new_lines.as_ref().or(ignored) {
-            let added = reader::read(file.clone()).with_entry(None, NewEntry::new(key, value));
+            let added = reader::read(file.clone()).document().with_entry(None, NewEntry::new(key, value));
             lines.extend(added.map(|change| (file.clone(), change)));
         }
 
@@ -227,10 +227,10 @@ impl<'a> TimeoutWriter<'a> {
 /// Returns the edit that gives a key this value in a properties file.
 fn set_in_file(file: &Source, key: &str, value: &str) -> Option<PossibleEdit> {
     let document = reader::read(file.clone());
-    let entry = document.last(key);
+    let entry = document.document().last(key);
     let change = match entry {
         Some(entry) => entry.with_value(value),
-        None => document.with_entry(None, NewEntry::new(key, value)),
+        None => document.document().with_entry(None, NewEntry::new(key, value)),
     };
 
     Some(PossibleEdit { source: file.clone(), change: change?, is_new_line: entry.is_none() })

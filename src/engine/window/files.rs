@@ -168,7 +168,7 @@ impl Sizer<'_> {
                     role,
                     applied: self.lookup.settings_for(&input, notices)?,
                     input: input.clone(),
-                    document: Arc::clone(&file),
+                    document: file.clients()[0].clone(),
                     loaders: Vec::new(),
                     file_for_new_lines: None,
                     is_found_by_place: false,

@@ -3,17 +3,20 @@
 use super::{participant::Participant, query::Query};
 use crate::{
     analysis::finding::Finding,
-    input::{document::Document, reader},
+    input::{
+        client::{Client, ParsedFile},
+        reader,
+    },
     kafka::Role,
 };
 
 impl Query {
     /// Whether a finding that `check` reports in `file` is about the writer, its input, or code that loads their files.
-    pub(crate) fn is_affected_by(&self, finding: &Finding, file: &Document) -> bool {
+    pub(crate) fn is_affected_by(&self, finding: &Finding, file: &ParsedFile) -> bool {
         let name = file.source().name();
-        let has_line = |document: &Document| {
+        let has_line = |document: &Client| {
             document.entries().any(|entry| {
-                let (source, span) = entry.document().locate(entry.span());
+                let (source, span) = entry.client().locate(entry.span());
                 source.name() == name && finding.span.is_some_and(|reported| span.contains(reported.start))
             })
         };

@@ -1,6 +1,6 @@
 //! Runs the rules, and keeps the findings that concern the transaction window.
 
-use std::{path::Path, sync::Arc};
+use std::path::Path;
 
 use super::participant::Participant;
 use crate::{
@@ -45,8 +45,8 @@ pub(super) fn check_files(
         }
 
         let task = Task { input: part.input.clone(), applied: part.applied.clone() };
-        let Ok(checked) = context.check_file(&task, &part.document) else { continue };
-        let secrets = Secrets::of(&part.document);
+        let Ok(checked) = context.check_file(&task, &part.document.clone().into()) else { continue };
+        let secrets = Secrets::of_client(&part.document);
 
         for finding in checked.findings {
             if gets_id_elsewhere && presumes_no_transactions(&finding) {
@@ -71,7 +71,7 @@ pub(super) fn check_files(
 
 /// Whether linting `other` covers `part` too, because they are two roles of one file or of one client in it.
 fn is_linted_with(part: &Participant, other: &Participant) -> bool {
-    other.input == part.input && (!part.document.is_part() || Arc::ptr_eq(&other.document, &part.document))
+    other.input == part.input && (!part.document.is_part() || other.document.is_same(&part.document))
 }
 
 /// Lints a synthetic configuration built from the values in `answer`. Rules that have already been reported
@@ -93,7 +93,7 @@ pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
         let document = reader::read(Source::new("", text.into_bytes()));
         let classification = classify_as(&document, role, "");
         check(
-            &File { id: FileId(0), part: 0, document: &document, classification: &classification },
+            &File { id: FileId(0), parsed: &document, classification: &classification },
             // The brokers' limits are the same for every family.
             VersionSet::one(if client.family() == Family::Java { client } else { Version::NEWEST }),
             &options,

@@ -152,7 +152,7 @@ fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
         return false;
     }
 
-    let Some(client) = query.owner().and_then(|owner| owner.document.client()) else { return false };
+    let Some(client) = query.owner().and_then(|owner| owner.document.layered()) else { return false };
     client.layers.iter().any(|layer| {
         layer.open_keys.is_some()
             && layer.is_open_for(key::TRANSACTION_TIMEOUT_MS.name())

@@ -3,9 +3,11 @@
 
 use super::participant::Participant;
 use crate::{
-    base::text::join_and,
-    base::version::{Family, Version},
-    input::document::Document,
+    base::{
+        text::join_and,
+        version::{Family, Version},
+    },
+    input::client::Client,
     kafka::{KeyId, Role, Value, family::property, key},
     model::effective::{Cause, RawSetting, ValueOrigin, resolve},
     txn_window::{advice::Advice, answer::Answer, millis::Millis, note::Note, request::Request},
@@ -28,7 +30,7 @@ pub(super) fn add_key_and_notes(request: &mut Request, participants: &[Participa
     if !answer.has_transactions {
         return;
     }
-    let producer = participants.iter().find(|part| part.role == Role::Producer).map(|part| &*part.document);
+    let producer = participants.iter().find(|part| part.role == Role::Producer).map(|part| &part.document);
     let current = answer.judgement.as_ref().map(|assessment| assessment.timeout);
 
     // If transactions do not work, an error says so already.
@@ -49,12 +51,12 @@ pub(super) fn add_key_and_notes(request: &mut Request, participants: &[Participa
 fn timeout_effect_note(
     timeout: Millis,
     release: Version,
-    producer: Option<&Document>,
+    producer: Option<&Client>,
     conflict: fn(String) -> Note,
 ) -> Option<Note> {
     let text = timeout.get().to_string();
     let added = [("transactional.id", "id"), ("transaction.timeout.ms", &text)];
-    let entries = producer.into_iter().flat_map(Document::entries);
+    let entries = producer.into_iter().flat_map(Client::entries);
     let entries = entries.map(|entry| RawSetting::from_entry(entry.key, entry.marked_value(), entry.index));
     let settings: Vec<RawSetting<'_>> =
         entries.chain(added.map(|(key, value)| RawSetting::from_entry(key, value, 0))).collect();

@@ -89,7 +89,8 @@ impl LimitEdit {
     #[cfg(feature = "system")]
     pub(crate) fn written_lines(&self) -> Vec<(usize, String)> {
         let document = reader::read(self.after.clone());
-        let line_of = |limit: &PauseLimit| document.entries().rfind(|entry| entry.raw_key() == limit.key);
+        let line_of =
+            |limit: &PauseLimit| document.document().entries().rfind(|entry| entry.raw_key() == limit.key);
         self.limits
             .iter()
             .filter_map(|limit| Some((line_of(limit)?.line, limit.required?.format_assignment(&limit.key))))
@@ -364,14 +365,15 @@ fn changes_for(source: &Source, limits: &[PauseLimit]) -> Option<Vec<Change>> {
 
     for limit in limits {
         let value = limit.required?.get().to_string();
-        if let Some(entry) = document.entries().rfind(|entry| entry.raw_key() == limit.key) {
+        if let Some(entry) = document.document().entries().rfind(|entry| entry.raw_key() == limit.key) {
             let change = entry.with_value(&value)?;
             apply(source, change.clone())?.ok()?;
             changes.push(change);
             continue;
         }
 
-        let change = reader::read(extended.clone()).with_entry(None, NewEntry::new(&limit.key, &value))?;
+        let change =
+            reader::read(extended.clone()).document().with_entry(None, NewEntry::new(&limit.key, &value))?;
         extended = apply(&extended, change.clone())?.ok()?;
         match &mut addition {
             Some(addition) => addition.text.push_str(&change.text),

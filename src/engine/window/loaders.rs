@@ -92,14 +92,14 @@ impl Participant {
     /// Whether this is a consumer whose offsets code is seen to send in a transaction.
     pub(super) fn is_known_input(&self) -> bool {
         self.role == Role::Consumer
-            && self.document.client().is_some_and(LayeredClient::has_certain_offset_link)
+            && self.document.layered().is_some_and(LayeredClient::has_certain_offset_link)
     }
 
     /// Whether code is seen to send the offsets of `consumer` in this producer's transactions.
     pub(super) fn commits_offsets_of(&self, consumer: &Self) -> bool {
         let [producer_links, consumer_links] = [self, consumer].map(|participant| {
             let links =
-                participant.document.client().into_iter().flat_map(|client| &client.commits.offset_links);
+                participant.document.layered().into_iter().flat_map(|client| &client.commits.offset_links);
             links.filter(|link| link.is_certain)
         });
         producer_links.into_iter().any(|link| consumer_links.clone().any(|other| other.route == link.route))
@@ -133,7 +133,7 @@ impl Participant {
 
         let is_loader = self
             .document
-            .client()
+            .layered()
             .is_some_and(|client| client.is_in_main_code() && client.loads(&self.input.shown));
         is_loader || self.loaders.iter().any(|loader| sets_timeout_in_code(&loader.document))
     }
@@ -181,7 +181,7 @@ fn without_equal_inputs(consumers: &[Participant]) -> Vec<Participant> {
             .map(|entry| (entry.key, entry.marked_value(), entry.source().name(), entry.line))
             .collect();
 
-        let is_partly_unknown = document.client().is_some_and(LayeredClient::is_open);
+        let is_partly_unknown = document.layered().is_some_and(LayeredClient::is_open);
         if is_partly_unknown || seen.insert((lines, &document.identity().service, document.family())) {
             distinct.push(consumer.clone());
         }

@@ -67,11 +67,11 @@ impl Obstacle {
 impl Participant {
     /// Returns a line that may set the timeout instead of the client's files, such as a variable in a start script.
     pub(crate) fn timeout_override(&self) -> Option<&Override> {
-        self.document.client()?.overrides.iter().find(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name())
+        self.document.layered()?.overrides.iter().find(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name())
     }
 
     fn obstacle_in_files(&self, query: &Query) -> Option<String> {
-        if self.document.decoded_as_utf16().is_some() {
+        if self.document.is_utf16() {
             return Some("the file is UTF-16, so the client reads none of its keys; save it as UTF-8".into());
         }
 

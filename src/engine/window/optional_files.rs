@@ -6,7 +6,7 @@ use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
     base::source::{Source, normalize_path},
     engine::lint::request::ignore_rules::is_ignored_by_git,
-    input::{document::Entry, layout::is_properties},
+    input::{client::ClientEntry, layout::is_properties},
     kafka::key,
     txn_window::{inputs::InputName, note::Note},
 };
@@ -47,11 +47,11 @@ impl Sizer<'_> {
     }
 
     /// Whether `client` would run with another value if production lacked the ignored file that has this entry.
-    fn may_be_lost(&self, entry: Entry<'_>, client: &Participant) -> bool {
+    fn may_be_lost(&self, entry: ClientEntry<'_>, client: &Participant) -> bool {
         if !self.is_ignored(entry.source()) {
             return false;
         }
-        let layers = client.document.client().into_iter().flat_map(|client| &client.layers);
+        let layers = client.document.layered().into_iter().flat_map(|client| &client.layers);
         let (ignored, tracked): (Vec<_>, Vec<_>) = layers
             .filter_map(|layer| layer.document.as_ref())
             .partition(|file| self.is_ignored(file.source()));
@@ -81,7 +81,7 @@ impl Sizer<'_> {
 impl Participant {
     /// Returns the files that a client in code loads in all of its branches, in the order of loading.
     pub(crate) fn always_loaded_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
-        let in_code = self.document.client().filter(|client| client.is_in_main_code());
+        let in_code = self.document.layered().filter(|client| client.is_in_main_code());
         let layers = in_code.into_iter().flat_map(|client| &client.layers);
         layers
             .filter(|layer| !layer.is_conditional)
@@ -94,7 +94,7 @@ impl Participant {
 
     /// Returns the names of the files that this branch of the code loads, and another does not.
     pub(super) fn conditional_files(&self) -> Vec<String> {
-        let layers = self.document.client().into_iter().flat_map(|client| &client.layers);
+        let layers = self.document.layered().into_iter().flat_map(|client| &client.layers);
         let documents =
             layers.filter(|layer| layer.is_conditional).filter_map(|layer| layer.document.as_ref());
         documents.map(|document| document.source().name().to_owned()).collect()

@@ -14,13 +14,12 @@ use crate::{
         request::files::Input, rules::deployed::Configuration,
     },
     input::{
-        client::LayeredClient,
-        document::{Document, Entry, Host},
+        client::{Client, ClientEntry, Host, LayeredClient},
         reader::is_source_code,
     },
     kafka::{KeyId, Role, Value, key},
     model::{
-        classify::{classify, classify_as},
+        classify::{classify, classify_client_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
     },
     txn_window::millis::Millis,
@@ -37,7 +36,7 @@ pub(crate) struct Participant {
     pub(crate) applied: Arc<FileSettings>,
     /// The input file through which this participant was found.
     pub(crate) input: Input,
-    pub(crate) document: Arc<Document>,
+    pub(crate) document: Client,
     /// The clients in code that load this plain file, and may replace its values.
     pub(super) loaders: Vec<Self>,
     /// For a sized client in code, the plain file that takes its new lines, if it loads one.
@@ -75,7 +74,7 @@ impl Participant {
             role: self.role,
             file: document.source().name().to_owned(),
             label: document.label(),
-            variable: document.client().and_then(|client| client.code.variable.clone()),
+            variable: document.layered().and_then(|client| client.code.variable.clone()),
             connector: document.last("name").map(|name| name.marked_value().to_owned()),
         }
     }
@@ -92,7 +91,7 @@ impl Participant {
             Role::Streams => "Streams application",
             role => role.name(),
         };
-        let label = match self.document.client() {
+        let label = match self.document.layered() {
             Some(client) if client.code.call.is_some() => client.code.variable.clone(),
             _ => self.document.label(),
         };
@@ -102,7 +101,7 @@ impl Participant {
         format!("the {kind} in {}{label}", self.document.source().name())
     }
 
-    pub(crate) fn new(role: Role, task: &Task, input: &Input, document: Arc<Document>) -> Self {
+    pub(crate) fn new(role: Role, task: &Task, input: &Input, document: Client) -> Self {
         let release = task.applied.releases_for(&document);
         let applied = Arc::new(FileSettings {
             clients: release.clients,
@@ -126,7 +125,7 @@ impl Participant {
         Configuration { task, document, roles }: &Configuration,
         input: &Input,
     ) -> Vec<Self> {
-        roles.iter().map(|role| Self::new(*role, task, input, Arc::clone(document))).collect()
+        roles.iter().map(|role| Self::new(*role, task, input, document.clone())).collect()
     }
 
     /// Loads every participant that a file contributes to, starting with those listed under the file itself.
@@ -141,9 +140,9 @@ impl Participant {
 
         let mut participants = Vec::new();
         for (task, file) in files {
-            for (client, classification) in classify(&file).zip_parts(&file) {
+            for (client, classification) in classify(&file).zip_clients(&file) {
                 let roles = classification.roles().into_iter();
-                participants.extend(roles.map(|role| Self::new(role, &task, input, client.shared_copy())));
+                participants.extend(roles.map(|role| Self::new(role, &task, input, client.clone())));
             }
         }
         Ok(participants)
@@ -158,7 +157,7 @@ impl Participant {
 
     /// Returns the files that configure the participant, some of them more than once.
     pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
-        self.document.client().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])
+        self.document.layered().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])
     }
 
     pub(super) fn reads(&self, file: &Source) -> bool {
@@ -176,7 +175,7 @@ impl Participant {
 
     /// Whether code outside tests creates the client.
     pub(crate) fn is_in_main_code(&self) -> bool {
-        self.document.client().is_some_and(LayeredClient::is_in_main_code)
+        self.document.layered().is_some_and(LayeredClient::is_in_main_code)
     }
 
     pub(crate) fn is_flink(&self) -> bool {
@@ -187,7 +186,7 @@ impl Participant {
     pub(crate) fn may_override(&self, key: &str) -> bool {
         let document = &self.document;
         let is_unread = || is_source_code(document.source().file_name()) || !document.gaps().is_empty();
-        document.client().map_or_else(is_unread, |client| client.may_override(key))
+        document.layered().map_or_else(is_unread, |client| client.may_override(key))
     }
 
     pub(crate) fn has_transactional_id(&self) -> bool {
@@ -221,7 +220,8 @@ impl Participant {
         release: Version,
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> T,
     ) -> Option<T> {
-        let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
+        let configs =
+            ClientConfig::of(&self.document, &classify_client_as(&self.document, self.role, ""), false);
         let config = configs.first()?;
         let clients = config.resolve(release);
 
@@ -255,7 +255,8 @@ impl Participant {
         role: Role,
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> Option<T>,
     ) -> Option<T> {
-        let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
+        let configs =
+            ClientConfig::of(&self.document, &classify_client_as(&self.document, self.role, ""), false);
         let config = configs.first()?;
         let without_outside_sources = config.as_written();
         let clients = without_outside_sources.as_ref().unwrap_or(config).resolve(release);
@@ -285,7 +286,7 @@ impl Participant {
     }
 
     /// Returns the entry that sets the transaction timeout.
-    pub(crate) fn timeout_entry(&self, release: Version) -> Option<Entry<'_>> {
+    pub(crate) fn timeout_entry(&self, release: Version) -> Option<ClientEntry<'_>> {
         let index =
             self.resolve(release, |_, client| client.entry(key::TRANSACTION_TIMEOUT_MS).map(|at| at.index));
         Some(self.document.entry(index??))
@@ -307,7 +308,7 @@ impl Participant {
 
     /// Returns the entry of the timeout, unless a new value has to go under another key. Streams passes a bare key to its
     /// producer, but compares its commit interval only with the prefixed one, and fails to start if that is shorter.
-    pub(super) fn timeout_entry_to_edit(&self, release: Version) -> Option<Entry<'_>> {
+    pub(super) fn timeout_entry_to_edit(&self, release: Version) -> Option<ClientEntry<'_>> {
         let entry = self.timeout_entry(release)?;
         let Some(new_key) = self.new_timeout_key(release).filter(|key| key != entry.key) else {
             return Some(entry);
@@ -363,12 +364,12 @@ impl Participant {
     }
 }
 
-pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
+pub(super) fn sets_timeout_in_code(loader: &Client) -> bool {
     timeout_in_code(loader).is_some()
 }
 
 /// Returns the last timeout that code writes, even if a file that it loads later may replace it.
-pub(super) fn timeout_in_code(client: &Document) -> Option<Entry<'_>> {
+pub(super) fn timeout_in_code(client: &Client) -> Option<ClientEntry<'_>> {
     // In Streams, the key may have a prefix.
     let mut timeouts =
         client.entries().filter(|entry| entry.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
@@ -376,7 +377,7 @@ pub(super) fn timeout_in_code(client: &Document) -> Option<Entry<'_>> {
 }
 
 /// Whether `file` is source code that neither constructs a client nor has a line that configures it.
-pub(super) fn only_refers_to(client: &Document, file: &Source) -> bool {
+pub(super) fn only_refers_to(client: &Client, file: &Source) -> bool {
     let is_elsewhere = |source: &Source| source.name() != file.name();
 
     is_source_code(file.file_name())
@@ -440,7 +441,7 @@ pub(crate) fn select_for_role(
     let is_declared_consumer = role == Role::Consumer && picked.document.declared().is_some();
     let uses_all = picked.is_declared_writer() || is_declared_consumer;
     if count > 1 && role != Role::Broker && !uses_all {
-        let has_profiles = candidates.clone().any(|candidate| candidate.document.profile(None).is_some());
+        let has_profiles = candidates.clone().any(|candidate| candidate.document.profile().is_some());
         notices.note(&describe_choice(picked, count, has_profiles));
     }
     Some(with_loaders)
@@ -452,7 +453,7 @@ fn counts_as_choice(candidate: &Participant, picked: &Participant) -> bool {
     if picked.document.is_loaded_by(&candidate.document) {
         return false;
     }
-    if picked.needs_loaders_sized() && !Arc::ptr_eq(&picked.document, &candidate.document) {
+    if picked.needs_loaders_sized() && !picked.document.is_same(&candidate.document) {
         return false;
     }
     !only_refers_to(&candidate.document, picked.document.source())

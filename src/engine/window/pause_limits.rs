@@ -14,8 +14,8 @@ use crate::{
         version::{Family, Version, release},
     },
     input::{
-        client::Override,
-        document::{Document, Entry, Syntax},
+        client::{Client, ClientEntry, Override},
+        document::Syntax,
         reader::is_source_code,
     },
     kafka::{Definition, KeyId, Role, Value, event_hubs, key},
@@ -604,11 +604,11 @@ impl<'a> LimitSearch<'a> {
 
 /// Returns the line that sets `key`, in the syntax of the file that has `entry`, or else of the client's own file.
 /// Returns `None` for source code that has no line to copy.
-fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> Option<String> {
+fn line_template(client: &Client, entry: Option<ClientEntry<'_>>, key: &str) -> Option<String> {
     let source = entry.map_or(client.source(), |entry| entry.source());
     if !is_source_code(source.file_name()) {
         let written = entry.and_then(|entry| Some(entry.setting()?.location()?.entry()));
-        let syntax = written.map_or(client, |entry| entry.document()).syntax();
+        let syntax = written.map_or_else(|| client.syntax(), |entry| entry.document().syntax());
         // A nested key has only the end of its path on its line.
         let name = match written {
             Some(entry) if syntax == Syntax::Yaml => entry.source().text(entry.key_span),

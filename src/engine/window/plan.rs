@@ -6,7 +6,6 @@ use std::{
     cell::{Cell, RefCell},
     collections::{HashMap, HashSet},
     rc::Rc,
-    sync::Arc,
 };
 
 use super::{
@@ -443,7 +442,7 @@ impl<'a> Planner<'a> {
         let mut current = owner.clone();
         if let Some(branches) = self.round.reloaded.as_ref().and_then(|readers| readers.get(&owner.key())) {
             let same = branches.iter().find(|branch| branch_of(branch) == branch_of(owner));
-            current.document = Arc::clone(&same.unwrap_or(&branches[0]).document);
+            current.document = same.unwrap_or(&branches[0]).document.clone();
         }
         TimeoutWriter::new(self.sizer, &self.round.trials, current, query.request.client)
     }

@@ -10,25 +10,25 @@ use super::{
     requirements,
     transactional::TransactionUse,
 };
-use crate::txn_window::{
-    advice::{Advice, Solution},
-    answer::{Answer, SolveError},
-    driver::Driver,
-    inputs::InputName,
-    millis::Millis,
-    note::Note,
-    quantity::Quantity,
-    request::Request,
-    sources::{Candidate, Origin},
-};
 use crate::{
     analysis::rule::BrokerFacts,
     base::{text::join_and, version::Version},
-    input::{
-        client::{EvidenceLevel, Override},
-        document::Host,
-    },
+    input::client::{EvidenceLevel, Override},
     kafka::{KeyId, Role},
+};
+use crate::{
+    input::client::Host,
+    txn_window::{
+        advice::{Advice, Solution},
+        answer::{Answer, SolveError},
+        driver::Driver,
+        inputs::InputName,
+        millis::Millis,
+        note::Note,
+        quantity::Quantity,
+        request::Request,
+        sources::{Candidate, Origin},
+    },
 };
 
 /// A solver request together with the clients and constraints that it was derived from.

@@ -14,7 +14,7 @@ use crate::{
     base::{sort::sorted_unique, source::Source, text::join_and},
     input::config_source::profiles_at,
     kafka::{Role, key},
-    model::{classify::classify_as, resolve::ClientConfig},
+    model::{classify::classify_client_as, resolve::ClientConfig},
 };
 
 /// The most clients that a message names.
@@ -115,7 +115,7 @@ impl<'a> Reloader<'a> {
         changed: &Source,
         end: usize,
     ) -> Option<&'static str> {
-        let layers = client.document.client()?;
+        let layers = client.document.layered()?;
         if layers.application.shared_files.iter().any(|file| file.name() == changed.name()) {
             return Some("the other services of the config server");
         }
@@ -127,7 +127,7 @@ impl<'a> Reloader<'a> {
         }
         let is_in_profile = !profiles_at(changed, end).is_empty()
             || layers.application.profiles.served_files.iter().any(|(name, _)| name == changed.name());
-        (client.document.profile(None).is_some() && !is_in_profile).then_some("the other profiles")
+        (client.document.profile().is_some() && !is_in_profile).then_some("the other profiles")
     }
 }
 
@@ -189,7 +189,7 @@ impl EditReach {
     /// Whether a reader is a client of its own in production. A file that code loads is a layer of that code's client.
     fn runs(&self, reader: &Participant) -> bool {
         let document = &reader.document;
-        if document.client().is_some_and(|client| client.is_test || client.is_unused) {
+        if document.layered().is_some_and(|client| client.is_test || client.is_unused) {
             return false;
         }
 
@@ -221,7 +221,7 @@ impl ValueChange {
     fn between(before: &Participant, after: &Participant) -> Self {
         let Some(release) = before.applied.clients.newest() else { return Self::None };
         let [old, new] = [before, after].map(|client| {
-            ClientConfig::all(&client.document, &classify_as(&client.document, client.role, ""), false)
+            ClientConfig::of(&client.document, &classify_client_as(&client.document, client.role, ""), false)
         });
         let [old, new] = [&old, &new]
             .map(|configs| configs.iter().flat_map(|config| config.resolve_known_settings(None, release)));

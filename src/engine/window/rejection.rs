@@ -26,7 +26,7 @@ use crate::{
     },
     base::{sort::unique_in_order, source::Span, text::join_and, version::VersionSet},
     engine::lint::load::inventory::Inventory,
-    input::{client::ExactlyOnceSink, document::Entry},
+    input::client::{ClientEntry, ExactlyOnceSink},
     kafka::{DeliveryGuarantee, Role, key},
     txn_window::{advice::Solution, answer::Answer, pause::PauseLimit},
 };
@@ -270,8 +270,8 @@ fn first_error(answer: &Answer, inventory: &Inventory) -> Option<(&'static str, 
 fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(usize, Span)> {
     let owner = query.owner()?;
     let release = query.request.client;
-    let entry_place = |entry: Entry<'_>| {
-        let (source, span) = entry.document().locate(entry.span());
+    let entry_place = |entry: ClientEntry<'_>| {
+        let (source, span) = entry.client().locate(entry.span());
         if span.is_empty() { None } else { Some((inventory.index_of(source)?, span)) }
     };
 

@@ -1,6 +1,6 @@
 //! Loads clients again with edits that are not written yet.
 
-use std::{collections::BTreeMap, path::Path, sync::Arc};
+use std::{collections::BTreeMap, path::Path};
 
 use super::{
     error::SizingError,
@@ -46,9 +46,9 @@ pub(super) fn reload(
 
     let mut readers = Readers::new();
     for (task, file) in files {
-        for (document, classification) in classify(&file).zip_parts(&file) {
+        for (document, classification) in classify(&file).zip_clients(&file) {
             for role in classification.roles() {
-                let reader = Participant::new(role, &task, &task.input, document.shared_copy());
+                let reader = Participant::new(role, &task, &task.input, document.clone());
                 readers.entry(reader.key()).or_default().push(reader);
             }
         }
@@ -66,8 +66,8 @@ pub(super) fn reload(
         }
         let text = texts.iter().rfind(|text| text.name() == client.input.shown);
         let document = match text {
-            Some(&text) => Arc::new(reader::read(text.clone())),
-            None => Arc::clone(&client.document),
+            Some(&text) => reader::read(text.clone()).whole().clone(),
+            None => client.document.clone(),
         };
         readers.insert(client.key(), vec![Participant { document, ..client.clone() }]);
     }

@@ -76,7 +76,7 @@ fn applies_to(requirement: &Requirement, owner: &Participant) -> bool {
     let is_required = |name: &str| requirement.profiles.iter().any(|required| required == name);
     requirement.covers_service(owner.document.identity().service_name())
         && (requirement.profiles.is_empty()
-            || owner.document.profile(None).is_none_or(|names| names.split(',').any(is_required)))
+            || owner.document.profile().is_none_or(|names| names.split(',').any(is_required)))
 }
 
 fn allowed_ranges(allowed: &ValueConstraint) -> Vec<(i64, i64)> {

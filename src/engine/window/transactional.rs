@@ -7,7 +7,7 @@ use crate::{
     analysis::rows::ListedClient,
     base::version::Version,
     engine::lint::{Task, rules::deployed::DeployedClient},
-    input::{document::Document, evidence::has_outside_comments},
+    input::{client::Client, evidence::has_outside_comments},
     kafka::{DeliveryGuarantee, Role, Value, key},
 };
 
@@ -29,14 +29,14 @@ pub(super) fn writer_variants(client: &DeployedClient) -> Vec<Participant> {
 /// Like [`participants`] without loaders, from the roles and the configuration of a client, and the configuration of its worker.
 pub(crate) fn participants_of(
     roles: &[Role],
-    config: &(Arc<Task>, Arc<Document>),
-    worker: Option<&(Arc<Task>, Arc<Document>)>,
+    config: &(Arc<Task>, Client),
+    worker: Option<&(Arc<Task>, Client)>,
 ) -> Vec<Participant> {
     let frameworks = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker];
     let role = frameworks.into_iter().find(|role| roles.contains(role)).unwrap_or(Role::Producer);
     let configs = std::iter::once((role, config)).chain(worker.map(|worker| (Role::ConnectWorker, worker)));
     configs
-        .map(|(role, (task, document))| Participant::new(role, task, &task.input, Arc::clone(document)))
+        .map(|(role, (task, document))| Participant::new(role, task, &task.input, document.clone()))
         .collect()
 }
 
@@ -89,7 +89,7 @@ impl TransactionUse {
 /// unknown.
 pub(crate) fn is_writer(
     row: &ListedClient,
-    document: &Document,
+    document: &Client,
     participants: impl FnOnce() -> Vec<Participant>,
 ) -> bool {
     if row.role != Some(Role::Producer) {
@@ -122,7 +122,7 @@ pub(super) fn may_write(client: &DeployedClient) -> bool {
         || client.listed.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).is_some()
 }
 
-fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
+fn mentions_transactional_id(listed: &ListedClient, document: &Client) -> bool {
     const NAMES: [&str; 2] = ["transactional.id", "TRANSACTIONAL_ID"];
     let has_id = document.last(NAMES[0]).is_some() || has_outside_comments(document.source(), &NAMES);
     has_id && listed.unread.is_none() && !listed.releases.is_empty()
@@ -156,7 +156,7 @@ fn is_configured_for_transactions(listed: &ListedClient, participants: &[Partici
     let is_open_flink_job = primary.is_flink()
         && primary
             .document
-            .client()
+            .layered()
             .is_some_and(|client| client.commits.sink.is_none() && !client.gaps.is_empty());
     if is_open_flink_job {
         return None;

@@ -204,7 +204,7 @@ impl<'a> Batch<'a> {
     fn edits_used_by(&self, client: &Participant) -> Vec<usize> {
         let mut used = Vec::new();
         for entry in client.document.entries() {
-            let (source, span) = entry.document().locate(entry.value_span);
+            let (source, span) = entry.client().locate(entry.value_span);
             let places = self.places.get(source.name()).into_iter().flatten();
             let overlapping = places.filter(|(_, place)| place.start < span.end && span.start < place.end);
             used.extend(overlapping.map(|(index, _)| *index));

@@ -3,7 +3,7 @@
 use super::participant::{Participant, timeout_owner};
 use crate::{
     base::{text::intern, version::Version},
-    input::document::{Entry, Host},
+    input::client::{ClientEntry, Host},
     kafka::{KeyId, Role, Type, Value, equals_ignoring_case},
     model::effective::{Certainty, is_placeholder},
     txn_window::{
@@ -220,7 +220,7 @@ fn add_first_set_value(
 /// A participant's value for an input of the window.
 #[derive(Default)]
 struct InputValue<'a> {
-    entry: Option<Entry<'a>>,
+    entry: Option<ClientEntry<'a>>,
     /// The value as the client parses it. `None` for keys that belong to a framework.
     millis: Option<i64>,
     is_overridable: bool,
@@ -228,12 +228,12 @@ struct InputValue<'a> {
 
 impl<'a> InputValue<'a> {
     fn of(part: &'a Participant, name: &str, release: Version) -> Self {
-        let document = &*part.document;
+        let document = &part.document;
         let entry = document.last(name);
         let is_overridable = part.may_override(name);
 
         let Some(key) = KeyId::named(name) else { return Self { entry, millis: None, is_overridable } };
-        let is_partly_unread_file = is_overridable && document.client().is_none();
+        let is_partly_unread_file = is_overridable && document.layered().is_none();
         let value = part.resolve(release, |_, client| Self {
             entry: client.entry(key).map(|entry| document.entry(entry.index)),
             millis: client.effective.value(key).and_then(Value::as_number),

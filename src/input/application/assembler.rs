@@ -14,16 +14,16 @@ use super::{
 };
 use crate::{
     base::sort::sorted_unique,
-    input::assembly::{Assembler, Assembly, Files, SOURCE_CODE},
-    input::client::{LayerSetting, LayeredClient, SettingLocation},
-    input::config_source::{
-        ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
+    input::{
+        assembly::{Assembler, Assembly, Files, SOURCE_CODE},
+        client::{Host, LayerSetting, LayeredClient, ParsedFile, SettingLocation},
+        config_source::{ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml},
+        document::Syntax,
+        layout::{MAIN_RESOURCES, SourceSet, subdirectories},
+        micronaut::AnnotatedClient,
+        spring::RequestedClients,
+        yaml::is_unnamed_yaml,
     },
-    input::document::{Document, Host, Syntax},
-    input::layout::{MAIN_RESOURCES, SourceSet, subdirectories},
-    input::micronaut::AnnotatedClient,
-    input::spring::RequestedClients,
-    input::yaml::is_unnamed_yaml,
 };
 
 /// Assembles Spring Boot, Quarkus, Micronaut and Camel applications. A root is a resources directory, the first
@@ -230,7 +230,7 @@ fn is_standalone_config(path: &Path, has_standard_name: bool, files: &Files) -> 
 
     let is_yaml_or_properties = is_yaml(path)
         || files.scan(path).is_ok_and(|source| is_unnamed_yaml(&source))
-        || files.document(path).is_ok_and(|document| document.syntax() == Syntax::Properties);
+        || files.parsed(path).is_ok_and(|document| document.syntax() == Syntax::Properties);
     if !is_yaml_or_properties {
         return false;
     }
@@ -247,7 +247,7 @@ fn is_standalone_config(path: &Path, has_standard_name: bool, files: &Files) -> 
     }
     detect::configures_kafka(&file)
         && (framework.host() != Host::Spring
-            || FileUse::of(&file.document, Loading::NotSeen) == FileUse::Framework)
+            || FileUse::of(&file.as_client(), Loading::NotSeen) == FileUse::Framework)
 }
 
 /// Whether a file has Kafka properties for the framework, even if no client uses them under the chosen profiles.
@@ -276,14 +276,14 @@ fn application_file_document(
     file: &ConfigFile,
     used: Option<&HashSet<usize>>,
     files: &Files,
-) -> Arc<Document> {
+) -> Arc<ParsedFile> {
     let document = &file.document;
     if document.syntax() != Syntax::Yaml {
-        return Arc::clone(document);
+        return Arc::new(document.clone().into());
     }
-    let parsed = files.document(&files.path(document.source())).ok();
+    let parsed = files.parsed(&files.path(document.source())).ok();
     let Some(parsed) = parsed.filter(|parsed| !parsed.parts().is_empty()) else {
-        return Arc::clone(document);
+        return Arc::new(document.clone().into());
     };
 
     let framework_entries = document
@@ -291,8 +291,7 @@ fn application_file_document(
         .filter(|entry| ["spring.", "camel.", "mp.", "%"].iter().any(|prefix| entry.key.starts_with(prefix)));
     let consumed_lines: HashSet<usize> =
         framework_entries.map(|entry| entry.line).chain(used.into_iter().flatten().copied()).collect();
-    let kept = parsed.copy().with_each_part(|part| {
-        if part.entries().any(|entry| consumed_lines.contains(&entry.line)) { Vec::new() } else { vec![part] }
-    });
-    if kept.parts().is_empty() { Arc::clone(document) } else { Arc::new(kept) }
+    let mut kept = parsed.parts().to_vec();
+    kept.retain(|part| !part.entries().any(|entry| consumed_lines.contains(&entry.line)));
+    Arc::new(if kept.is_empty() { document.clone().into() } else { parsed.with_parts(kept) })
 }

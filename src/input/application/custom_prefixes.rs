@@ -6,10 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    input::client::{LayerValue, to_dotted_key},
-    input::config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
-    input::container::has_unit,
-    input::document::{ClientKind, Host, Syntax},
+    input::{
+        client::{Host, LayerValue, to_dotted_key},
+        config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
+        container::has_unit,
+        document::{ClientKind, Syntax},
+    },
     kafka::{DeliveryUse, KeyId, key},
 };
 

@@ -1,17 +1,20 @@
 //! Detects which framework reads a set of configuration files.
 
-use std::{path::Path, sync::Arc};
+use std::path::Path;
 
 use super::mixed_files::is_framework_key;
 use crate::{
     base::source::{Source, file_name, is_utf16},
-    input::assembly::Files,
-    input::config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
-    input::document::{Document, Entry, Syntax},
-    input::layout::is_source_code,
-    input::micronaut::Micronaut,
-    input::quarkus::Quarkus,
-    input::spring::Spring,
+    input::{
+        assembly::Files,
+        client::Client,
+        config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
+        document::{Entry, Syntax},
+        layout::is_source_code,
+        micronaut::Micronaut,
+        quarkus::Quarkus,
+        spring::Spring,
+    },
     kafka::KeyId,
 };
 
@@ -97,18 +100,18 @@ pub(super) fn has_prefix(file: &ConfigFile, prefixes: &[&str]) -> bool {
 }
 
 /// Returns the properties or YAML file at `path`, if it has both a framework's Kafka keys and Kafka's own.
-pub(crate) fn file_with_both_kinds_of_keys(path: &Path, files: &Files) -> Option<Arc<Document>> {
+pub(crate) fn file_with_both_kinds_of_keys(path: &Path, files: &Files) -> Option<Client> {
     if is_source_code(file_name(path)) || !may_have_framework_properties(&files.scan(path).ok()?) {
         return None;
     }
 
     let file = if is_yaml(path) {
-        Arc::clone(&files.load(path, true).ok()?.document)
+        Client::from(files.load(path, true).ok()?.document.clone())
     } else {
-        files.document(path).ok().filter(|file| file.syntax() == Syntax::Properties)?
+        files.parsed(path).ok().filter(|file| file.syntax() == Syntax::Properties)?.whole().clone()
     };
-    let has_both = file.entries().any(|entry| is_framework_key(entry.key))
-        && file.entries().any(|entry| KeyId::named(entry.key).is_some());
+    let has_both = file.document().entries().any(|entry| is_framework_key(entry.key))
+        && file.document().entries().any(|entry| KeyId::named(entry.key).is_some());
     has_both.then_some(file)
 }
 

@@ -15,7 +15,7 @@ use super::{
 use crate::{
     base::{sort::group_by_key, source::Span},
     input::{
-        client::{ApplicationFacts, ClientLayer, LayerSetting, LayeredClient, PrefixedInsertion, attach},
+        client::{ApplicationFacts, Client, ClientLayer, LayerSetting, LayeredClient, ParsedFile, attach},
         config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
         container::Deployment,
         document::{ClientKind, Document, Gap},
@@ -88,7 +88,7 @@ pub(crate) fn bind_applications(
         });
         clients.extend(plain.cloned().chain(created));
     }
-    (deployment.document.copy().with_gaps(gaps), clients)
+    (deployment.document.clone().with_gaps(gaps), clients)
 }
 
 /// The way in which a container uses a mounted file. Among several containers, the greatest applies.
@@ -178,16 +178,14 @@ fn embedded_file_clients(offset: usize, files: &[&LayeredClient], gaps: &mut Vec
 
 /// Expands the application settings in a standalone environment file (one that no container loads) into Kafka
 /// clients.
-pub(crate) fn bind_env_file(document: Document) -> Document {
-    let mut clients = Vec::new();
-    let document = document.with_each_part(|part| {
-        if part.client_kind() != Some(ClientKind::Application) {
-            return vec![part];
-        }
-        clients.extend(environment_clients(&container_from_entries(&part)));
-        Vec::new()
-    });
-    attach(document, clients)
+pub(crate) fn bind_env_file(document: ParsedFile) -> ParsedFile {
+    let (applications, others): (Vec<_>, Vec<_>) = document
+        .parts()
+        .iter()
+        .cloned()
+        .partition(|part| part.client_kind() == Some(ClientKind::Application));
+    let clients = applications.iter().flat_map(|part| environment_clients(&container_from_entries(part)));
+    attach(document.with_parts(others), clients.collect())
 }
 
 /// Groups the files of a ConfigMap into applications: one for each framework, and one for each file with a
@@ -216,14 +214,14 @@ fn group_into_applications(files: LoadedFiles) -> Vec<(Arc<LoadedFiles>, Resourc
 }
 
 /// Builds a container whose environment variables are the entries of `part`.
-fn container_from_entries(part: &Document) -> LayeredClient {
+fn container_from_entries(part: &Client) -> LayeredClient {
     LayeredClient {
         application: ApplicationFacts {
             id: Some(format!("{}#{}", part.source().name(), part.application())),
             ..ApplicationFacts::default()
         },
         metadata: part.metadata().cloned().unwrap_or_default(),
-        insertion: Some(Arc::new(PrefixedInsertion { document: part.shared_copy(), prefix: String::new() })),
-        ..LayeredClient::new(part.source(), vec![ClientLayer::of(part)])
+        insertion: Some(part.insertion_under(String::new())),
+        ..LayeredClient::new(part.source(), vec![part.to_layer()])
     }
 }

@@ -8,7 +8,7 @@ use std::collections::HashSet;
 use super::has_application_file_name;
 use crate::{
     base::placeholder,
-    input::document::{Document, Syntax},
+    input::{client::Client, document::Syntax},
     kafka::{DeliveryUse, KeyId, key},
 };
 
@@ -39,7 +39,7 @@ pub(crate) enum Loading<'a> {
 }
 
 impl FileUse {
-    pub(crate) fn of(file: &Document, loading: Loading<'_>) -> Self {
+    pub(crate) fn of(file: &Client, loading: Loading<'_>) -> Self {
         let bare = bare_keys(file, loading);
         if bare.is_empty() {
             return Self::Framework;
@@ -99,19 +99,19 @@ pub(crate) fn is_spring_property(name: &str) -> bool {
 }
 
 /// Whether a file's only address is a bare one, as in a plain client's file with a pasted line.
-pub(super) fn has_only_bare_address(file: &Document) -> bool {
+pub(super) fn has_only_bare_address(file: &Client) -> bool {
     let is_address = |name: &str| ["servers", "Servers", ".brokers"].iter().any(|end| name.ends_with(end));
     file.last(key::BOOTSTRAP_SERVERS.name()).is_some()
         && !file.entries().any(|entry| is_framework_key(entry.key) && is_address(entry.key))
 }
 
 /// Returns the bare keys that may be a plain client's, because no placeholder reads them.
-pub(crate) fn possible_client_keys(file: &Document, loading: Loading<'_>) -> Vec<KeyId> {
+pub(crate) fn possible_client_keys(file: &Client, loading: Loading<'_>) -> Vec<KeyId> {
     without_placeholder_values(bare_keys(file, loading), file)
 }
 
 /// Returns the bare keys that no placeholder outside their file reads.
-fn bare_keys(file: &Document, loading: Loading<'_>) -> Vec<KeyId> {
+fn bare_keys(file: &Client, loading: Loading<'_>) -> Vec<KeyId> {
     let mut keys: Vec<_> = file.entries().filter_map(|entry| KeyId::named(entry.key)).collect();
     if let Loading::Seen(is_read_elsewhere) = loading {
         keys.retain(|key| !is_read_elsewhere(key.name()));
@@ -120,7 +120,7 @@ fn bare_keys(file: &Document, loading: Loading<'_>) -> Vec<KeyId> {
 }
 
 /// Removes the keys that only hold the value for another key of their file.
-fn without_placeholder_values(mut keys: Vec<KeyId>, file: &Document) -> Vec<KeyId> {
+fn without_placeholder_values(mut keys: Vec<KeyId>, file: &Client) -> Vec<KeyId> {
     let in_placeholders: HashSet<_> =
         file.entries().flat_map(|entry| placeholder::names(entry.marked_value())).collect();
     keys.retain(|key| !in_placeholders.contains(key.name()));
@@ -133,18 +133,18 @@ pub(crate) fn is_only_for_clients(key: KeyId) -> bool {
 }
 
 /// Whether a file has a bare `retries=0` and looks like a plain producer's.
-fn may_disable_producer_retries(bare: &[KeyId], file: &Document) -> bool {
+fn may_disable_producer_retries(bare: &[KeyId], file: &Client) -> bool {
     bare.contains(&key::RETRIES)
         && looks_like_client_file(file)
         && (is_named_for("producer", file) || !is_named_for("consumer", file))
         && file.last(key::RETRIES.name()).is_some_and(|entry| entry.known_value().map(str::trim) == Some("0"))
 }
 
-fn is_named_for(role: &str, file: &Document) -> bool {
-    file.file_name().to_ascii_lowercase().contains(role)
+fn is_named_for(role: &str, file: &Client) -> bool {
+    file.source().file_name().to_ascii_lowercase().contains(role)
 }
 
-fn looks_like_client_file(file: &Document) -> bool {
+fn looks_like_client_file(file: &Client) -> bool {
     // The console tools take the address from their command line, so their files often lack it.
     let is_named_for_role = is_named_for("producer", file) || is_named_for("consumer", file);
 

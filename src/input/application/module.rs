@@ -13,18 +13,20 @@ use super::{
 };
 use crate::{
     base::{placeholder, source::Source},
-    input::assembly::{DeclaredService, Files},
-    input::camel,
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
-    input::config_source::{
-        AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext, ResourceLayout,
-        Versions, build_clients, build_layers, is_yaml,
+    input::{
+        assembly::{DeclaredService, Files},
+        camel,
+        client::{ClientLayer, Host, LayerSetting, LayerValue, LayeredClient},
+        config_source::{
+            AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext, ResourceLayout,
+            Versions, build_clients, build_layers, is_yaml,
+        },
+        document::{ClientKind, Gap},
+        layout::{MAIN_RESOURCES, SourceSet},
+        micronaut::{self, AnnotatedClient},
+        quarkus::{Quarkus, has_registry_extension},
+        spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
     },
-    input::document::{ClientKind, Gap, Host},
-    input::layout::{MAIN_RESOURCES, SourceSet},
-    input::micronaut::{self, AnnotatedClient},
-    input::quarkus::{Quarkus, has_registry_extension},
-    input::spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
 };
 
 /// A set of configuration files that one framework loads together.
@@ -294,7 +296,7 @@ impl Application {
         let client = broken.map(|document| {
             let mut client = LayeredClient::new(
                 document.source(),
-                vec![ClientLayer { document: Some(document.shared_copy()), ..ClientLayer::default() }],
+                vec![ClientLayer { document: Some(document.clone()), ..ClientLayer::default() }],
             );
             client.metadata.holder = Some(self.framework.host().name());
             client.metadata.reader = Some(ClientKind::Clients);

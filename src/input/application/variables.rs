@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use super::detect::mentions_any;
 use crate::{
-    input::client::LayerSetting,
-    input::config_source::{
-        AppFramework, Environment, LaunchContext, Level, Property, PropertySource, known_text, split_list,
-        variable_name,
+    input::{
+        client::{Host, LayerSetting},
+        config_source::{
+            AppFramework, Environment, LaunchContext, Level, Property, PropertySource, known_text,
+            split_list, variable_name,
+        },
     },
-    input::document::Host,
     kafka::KeyId,
 };
 

@@ -8,8 +8,10 @@ use std::{
 use super::files::Files;
 use crate::{
     base::source::Source,
-    input::client::{FileSpan, LayeredClient},
-    input::document::{Document, Gap},
+    input::{
+        client::{FileSpan, LayeredClient, ParsedFile},
+        document::Gap,
+    },
 };
 
 /// Assembles the clients of one kind of unit, such as an application, a Compose project or a module.
@@ -39,7 +41,7 @@ pub(crate) struct Assembly {
     pub(crate) clients: Vec<LayeredClient>,
     /// Files that are not to be checked on their own. Each document replaces the parsed file, and only its
     /// parts are checked.
-    pub(crate) claimed: Vec<Arc<Document>>,
+    pub(crate) claimed: Vec<Arc<ParsedFile>>,
     /// Files that this unit's clients read but that belong to other units.
     pub(crate) borrowed: Vec<Source>,
     /// The profiles that the unit's files define.

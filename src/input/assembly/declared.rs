@@ -28,7 +28,7 @@ pub(crate) struct DeclaredService {
     /// The absolute paths of further values files for the service's chart, with one list for each environment.
     pub(crate) values: Vec<Vec<PathBuf>>,
     /// The configuration file, with one entry for each variable.
-    pub(crate) document: Arc<Document>,
+    pub(crate) document: Document,
 }
 
 impl DeclaredService {
@@ -47,7 +47,7 @@ impl DeclaredService {
             name,
             images,
             values: Vec::new(),
-            document: Arc::new(draft.finish(source.clone(), Box::new(Declarations))),
+            document: draft.finish(source.clone(), Box::new(Declarations)),
         }
     }
 

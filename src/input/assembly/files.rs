@@ -16,11 +16,15 @@ use super::{
     editor_texts::EditorTexts,
 };
 use crate::{
-    base::source::{Source, normalize_path, slash_path},
-    base::version::Version,
-    base::vfs::{DirEntry, FileSystem},
-    input::client::FileSpan,
-    input::document::{DeclaredReleases, Document},
+    base::{
+        source::{Source, normalize_path, slash_path},
+        version::Version,
+        vfs::{DirEntry, FileSystem},
+    },
+    input::{
+        client::{FileSpan, ParsedFile},
+        document::DeclaredReleases,
+    },
     kafka::Role,
 };
 
@@ -192,7 +196,7 @@ struct Blank;
 pub(crate) struct Files {
     file_system: Arc<dyn FileSystem>,
     project: Arc<dyn ProjectInfo>,
-    parse: fn(Source) -> Document,
+    parse: fn(Source) -> ParsedFile,
     /// The directory that names are relative to.
     working_dir: PathBuf,
     /// Whether files outside `working_dir` are named with `..` rather than by an absolute path.
@@ -213,7 +217,7 @@ impl Files {
         file_system: Arc<dyn FileSystem>,
         working_dir: &Path,
         project: Arc<dyn ProjectInfo>,
-        parse: fn(Source) -> Document,
+        parse: fn(Source) -> ParsedFile,
     ) -> Self {
         Self {
             file_system,
@@ -337,13 +341,13 @@ impl Files {
     }
 
     /// Parses and caches a single file, in the syntax that its name and contents suggest.
-    pub(crate) fn document(&self, path: &Path) -> Result<Arc<Document>, ReadError> {
+    pub(crate) fn parsed(&self, path: &Path) -> Result<Arc<ParsedFile>, ReadError> {
         let source = self.source(path)?;
         Ok(self.cached(&normalize_path(path), || (self.parse)(source)))
     }
 
-    /// Parses a file without caching the document.
-    pub(crate) fn scan_document(&self, path: &Path) -> Result<Arc<Document>, ReadError> {
+    /// Parses a file without caching the result.
+    pub(crate) fn scan_parsed(&self, path: &Path) -> Result<Arc<ParsedFile>, ReadError> {
         self.cache.get(path).map_or_else(|| Ok(Arc::new((self.parse)(self.scan(path)?))), Ok)
     }
 

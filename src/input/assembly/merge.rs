@@ -6,15 +6,15 @@ use super::{assembler::Assembly, files::Files};
 use crate::{
     base::source::Source,
     input::{
-        client::{LayeredClient, attach},
-        document::{ClientKind, Document, Gap, GapKind},
+        client::{LayeredClient, ParsedFile, attach},
+        document::{ClientKind, Gap, GapKind},
     },
 };
 
 /// The combined results of all assemblers for one file.
 #[derive(Default)]
 pub(crate) struct AssembledFile {
-    claimed: Option<Arc<Document>>,
+    claimed: Option<Arc<ParsedFile>>,
     clients: Vec<LayeredClient>,
     gaps: Vec<Gap>,
 }
@@ -34,7 +34,7 @@ pub(crate) fn merge_into(
     for assembly in assemblies {
         for document in assembly.claimed {
             let claimed = &mut merged.entry(files.path(document.source())).or_default().claimed;
-            let size = |document: &Document| (document.parts().len(), document.entries().len());
+            let size = |document: &ParsedFile| (document.parts().len(), document.document().entries().len());
             if claimed.as_ref().is_none_or(|earlier| size(earlier) < size(&document)) {
                 *claimed = Some(document);
             }
@@ -72,12 +72,12 @@ impl AssembledFile {
     }
 
     /// Returns the file with its clients as parts. `parse` is called unless the file is claimed.
-    pub(crate) fn into_document<E>(
+    pub(crate) fn into_file<E>(
         mut self,
-        parse: impl FnOnce() -> Result<Arc<Document>, E>,
-    ) -> Result<Document, E> {
+        parse: impl FnOnce() -> Result<Arc<ParsedFile>, E>,
+    ) -> Result<ParsedFile, E> {
         let file = self.claimed.map_or_else(parse, Ok)?;
-        let document = Arc::try_unwrap(file).unwrap_or_else(|file| file.copy()).with_gaps(self.gaps);
+        let document = Arc::unwrap_or_clone(file).with_gaps(self.gaps);
         self.clients.sort_by_key(|client| client.metadata.reader != Some(ClientKind::Broker));
         for broker in self.clients.iter_mut().flat_map(|client| &mut client.metadata.brokers) {
             *broker += document.parts().len();

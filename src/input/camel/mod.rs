@@ -11,12 +11,14 @@ use std::{collections::BTreeMap, sync::LazyLock};
 pub(crate) use self::endpoints::find_endpoint_uri;
 use crate::{
     base::rule_id,
-    input::client::{Correction, LayerSetting, LayerValue, Problem},
-    input::config_source::{
-        ClientDraft, ConfigDialect, Environment, PropertyDefinition, Versions, is_for_other_role, known_text,
-        relaxed_name,
+    input::{
+        client::{Correction, Host, LayerSetting, LayerValue, Problem},
+        config_source::{
+            ClientDraft, ConfigDialect, Environment, PropertyDefinition, Versions, is_for_other_role,
+            known_text, relaxed_name,
+        },
+        document::{ClientKind, FrameworkDefault},
     },
-    input::document::{ClientKind, FrameworkDefault, Host},
 };
 #[cfg(feature = "tree-sitter")]
 pub(crate) use endpoints::has_endpoint_with_delivery_option;

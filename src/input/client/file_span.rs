@@ -14,8 +14,7 @@ pub(crate) struct FileSpan {
 
 impl From<Entry<'_>> for FileSpan {
     fn from(entry: Entry<'_>) -> Self {
-        let (source, span) = entry.document().locate(entry.span());
-        Self { source: source.clone(), span }
+        Self { source: entry.source().clone(), span: entry.span() }
     }
 }
 

@@ -1,50 +1,58 @@
-//! Flattens a client's layers into a document that holds the winning settings.
+//! Flattens a client's layers into the settings that take effect.
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::HashMap,
+    sync::{Arc, OnceLock},
+};
 
 use super::{
-    grammar::{FlattenedClient, LayeredGrammar, ProblemCache, SettingIndex},
     setting::{Explicit, LayerOrigin, LayerSetting, SettingLocation},
+    source_map::SourceMap,
     stack::LayeredClient,
+    types::{Client, Flattened, ParsedFile, ProblemCache, Settings, Winner},
 };
-use crate::{
-    base::version::VersionSet,
-    input::document::{Document, Draft, FrameworkSetting, Nested, ParsedEntry, SourceMap},
-};
+use crate::{base::version::VersionSet, input::document::FrameworkSetting};
 
-/// Adds one part for each client to the document of the file that they are listed under.
-pub(crate) fn attach(document: Document, clients: Vec<LayeredClient>) -> Document {
+/// Adds one part for each client to the file that they are listed under.
+pub(crate) fn attach(file: impl Into<ParsedFile>, clients: Vec<LayeredClient>) -> ParsedFile {
+    let mut file = file.into();
     if clients.is_empty() {
-        return document;
+        return file;
     }
 
-    let mut map = SourceMap::new(document.source().clone());
+    let map = source_map(&file.whole, &clients);
+    let problems = Arc::default();
+    file.parts.extend(clients.into_iter().map(|client| flatten(client, &file.whole, &map, &problems)));
+    file.whole.source_map = Some(map);
+    file.part_entries.take();
+    file
+}
+
+/// Flattens a client that was made from `owner`, without listing it under a file.
+pub(crate) fn flatten_alone(owner: &Client, client: LayeredClient) -> Client {
+    let map = source_map(owner, std::slice::from_ref(&client));
+    flatten(client, owner, &map, &Arc::default())
+}
+
+fn source_map(owner: &Client, clients: &[LayeredClient]) -> Arc<SourceMap> {
+    let mut map = SourceMap::new(owner.source().clone());
     for source in clients.iter().flat_map(LayeredClient::sources) {
         map.add(source);
     }
-
-    let map = Arc::new(map);
-    let problems = Arc::default();
-    let parts = clients.into_iter().map(|client| flatten(client, &document, &map, &problems)).collect();
-    document.with_parts(parts).with_source_map(map)
-}
-
-/// Returns the part of a client that is listed under `file`, so that it can be read like one file.
-pub(crate) fn flatten_alone(file: &Document, client: LayeredClient) -> Document {
-    attach(file.shared_copy().copy(), vec![client]).into_parts().remove(0)
+    Arc::new(map)
 }
 
 fn flatten(
-    client: LayeredClient,
-    file: &Document,
+    layered: LayeredClient,
+    owner: &Client,
     map: &Arc<SourceMap>,
     problems: &Arc<ProblemCache>,
-) -> Document {
+) -> Client {
     // Settings from files become entries, and those from a framework go in the metadata.
-    let mut metadata = client.metadata.clone();
+    let mut metadata = layered.metadata.clone();
     let mut from_files = Vec::new();
-    let all_releases = VersionSet::all_of(client.library.family());
-    for WinningSetting { position, setting, releases } in winning_settings(&client, all_releases) {
+    let all_releases = VersionSet::all_of(layered.library.family());
+    for WinningSetting { position, setting, releases } in winning_settings(&layered, all_releases) {
         if setting.explicit == Explicit::No {
             continue;
         }
@@ -52,7 +60,7 @@ fn flatten(
 
         match &setting.origin {
             LayerOrigin::File(location) => {
-                from_files.push((flattened_entry(&setting.key, value, location, map), position, releases));
+                from_files.push((winner(position, value, location, map), location, releases));
             }
             LayerOrigin::Framework(reason) => {
                 metadata.given.push(FrameworkSetting::new(
@@ -65,32 +73,34 @@ fn flatten(
         }
     }
 
-    // A draft needs its entries in file order.
-    from_files.sort_by_key(|(entry, position, _)| (entry.key_span, entry.value_span, *position));
-    let mut draft = Draft::with_capacity(from_files.len());
-    let mut entries = Vec::with_capacity(from_files.len());
-    for (entry, position, releases) in from_files {
-        metadata.partly.extend(releases.map(|releases| (entries.len(), releases)));
-        draft.entry(file.source(), entry);
-        entries.push(position);
-    }
+    // Entries are ordered by position.
+    from_files.sort_by_key(|(winner, ..)| (winner.key_span, winner.value_span, winner.position));
+    let limited =
+        from_files.iter().enumerate().filter_map(|(index, (.., releases))| Some((index, (*releases)?)));
+    metadata.partly.extend(limited);
+    let malformed = from_files.iter().find(|(winner, ..)| winner.is_malformed).map(|(_, at, _)| {
+        let span = at.document.malformed().unwrap_or(at.entry().value_span);
+        map.global_span(at.source(), span).unwrap_or(span)
+    });
 
-    let gaps = client.gaps.clone();
-    let flattened = Arc::new(FlattenedClient { client, entries });
-    let grammar = LayeredGrammar {
-        flattened: Arc::clone(&flattened),
-        file: file.shared_copy(),
-        map: Arc::clone(map),
+    let gaps = layered.gaps.clone();
+    let flattened = Flattened {
+        winners: from_files.into_iter().map(|(winner, ..)| winner).collect(),
+        layered,
+        malformed,
+        owner: owner.clone(),
         problems: Arc::clone(problems),
+        by_key: OnceLock::new(),
+        by_raw_key: OnceLock::new(),
     };
-    let document = draft.finish(file.source().clone(), Box::new(grammar)).with_metadata(metadata);
-    document.with_gaps(gaps).with_source_map(Arc::clone(map)).with_backing(flattened)
+    let client = Client::new(Settings::Layered(Arc::new(flattened)), gaps).with_metadata(metadata);
+    Client { source_map: Some(Arc::clone(map)), ..client }
 }
 
 /// A setting that takes effect because no later one overrides it. If `releases` is set, it does so only on
 /// those releases.
 struct WinningSetting<'a> {
-    position: SettingIndex,
+    position: (usize, usize),
     setting: &'a LayerSetting,
     releases: Option<VersionSet>,
 }
@@ -130,18 +140,13 @@ fn winning_settings(client: &LayeredClient, all_releases: VersionSet) -> Vec<Win
 /// Whether `later` repeats the exact name of `earlier` in the same file.
 fn is_duplicate_of(later: &LayerSetting, earlier: &LayerSetting) -> bool {
     later.location().zip(earlier.location()).is_some_and(|(later, earlier)| {
-        Arc::ptr_eq(&later.document, &earlier.document)
+        later.document.id() == earlier.document.id()
             && later.raw_key == earlier.raw_key
             && later.entry > earlier.entry
     })
 }
 
-fn flattened_entry<'a>(
-    key: &'a str,
-    value: String,
-    location: &SettingLocation,
-    map: &SourceMap,
-) -> ParsedEntry<'a> {
+fn winner(position: (usize, usize), value: String, location: &SettingLocation, map: &SourceMap) -> Winner {
     let entry = location.entry();
     let global = |span| map.global_span(location.source(), span).unwrap_or(span);
     let is_extended = location.value_span != entry.value_span;
@@ -151,19 +156,15 @@ fn flattened_entry<'a>(
         entry.last_line
     };
 
-    ParsedEntry {
-        key: key.into(),
-        value: value.into(),
+    Winner {
+        position,
+        marked_value: value.into(),
         key_span: global(entry.key_span),
         value_span: global(location.value_span),
         separator: entry.separator,
         line: entry.line,
         last_line,
         has_lone_surrogate: entry.has_lone_surrogate,
-        malformed: entry
-            .is_malformed
-            .then(|| global(location.document.malformed().unwrap_or(entry.value_span))),
-        nested: (location.raw_key != key)
-            .then(|| Nested { written: location.raw_key.as_str().into(), parents: Box::default() }),
+        is_malformed: entry.is_malformed,
     }
 }

@@ -1,7 +1,5 @@
 //! Where and how a fix adds a key to a client.
 
-use std::sync::Arc;
-
 use crate::{
     base::source::Source,
     input::document::{Change, Document, Entry, NewEntry},
@@ -20,8 +18,7 @@ pub(crate) trait Insertion: Send + Sync {
 
 /// Adds keys under a prefix, using the grammar of a document.
 pub(crate) struct PrefixedInsertion {
-    /// The document to insert into, obtained from [`Document::shared_copy`].
-    pub(crate) document: Arc<Document>,
+    pub(crate) document: Document,
     pub(crate) prefix: String,
 }
 
@@ -31,7 +28,7 @@ impl Insertion for PrefixedInsertion {
     }
 
     fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
-        let after = after.filter(|entry| std::ptr::eq(entry.document(), &raw const *self.document));
+        let after = after.filter(|entry| entry.document().id() == self.document.id());
         let key = format!("{}{}", self.prefix, new.key);
         let change = self.document.with_entry(after, NewEntry { key: &key, ..new })?;
         Some((self.document.source().clone(), change))

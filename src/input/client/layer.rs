@@ -1,7 +1,5 @@
 //! The settings that a client gets from one place.
 
-use std::sync::Arc;
-
 use super::{file_span::FileSpan, setting::LayerSetting, unread_source::UnreadSource};
 use crate::input::document::Document;
 
@@ -22,7 +20,7 @@ pub(crate) struct ClientLayer {
     /// Whether to report a name that one file sets twice in this layer.
     pub(crate) reports_duplicates: bool,
     /// The source document, if it configures only this client. All of its syntax problems are then reported.
-    pub(crate) document: Option<Arc<Document>>,
+    pub(crate) document: Option<Document>,
     /// Whether code loads that document only in some of its branches.
     pub(crate) is_conditional: bool,
 }
@@ -58,6 +56,6 @@ impl ClientLayer {
         let settings = document
             .entries()
             .map(|entry| LayerSetting::from_entry(entry.key, entry.marked_value().into(), entry));
-        Self { reports_duplicates: true, document: Some(document.shared_copy()), ..Self::new(settings) }
+        Self { reports_duplicates: true, document: Some(document.clone()), ..Self::new(settings) }
     }
 }

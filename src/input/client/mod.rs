@@ -1,20 +1,23 @@
-//! A client as an ordered stack of layers, each a list of settings with their origins.
+//! The clients of a file, and the entries that each receives.
 //!
-//! Readers build [`LayeredClient`]s. [`attach`] flattens each into a [`Document`](crate::document::Document)
-//! part that contains the winning settings, which is the form that rules and commands read.
+//! A [`ParsedFile`] lists its [`Client`]s. A plain client has the entries of one document. For profiles, containers and
+//! code, a reader stacks layers into a `LayeredClient`, which `attach` flattens into a client with the winning settings.
 //!
-//! Read `stack.rs` first, then `flatten.rs`. Most other files define one fact that a reader records about a client.
+//! Read `types.rs` first, then `stack.rs` and `flatten.rs`. Most other files define one fact that a reader records.
 
+mod access;
 mod call;
 mod caveat;
 mod correction;
 mod declared;
+mod edits;
+mod entry;
 mod evidence;
 mod facts;
 mod file_span;
 mod flatten;
 mod framework_commits;
-mod grammar;
+mod host;
 mod insertion;
 mod late_commit;
 mod layer;
@@ -23,11 +26,15 @@ mod line_override;
 mod listeners;
 mod offset_link;
 mod own_names;
+mod parsed_file;
 mod problem;
 mod profiles;
 mod setting;
 mod sink;
+mod source_map;
 mod stack;
+mod syntax_problems;
+mod types;
 mod unread_source;
 mod workload;
 
@@ -40,10 +47,12 @@ pub(crate) use correction::{Correction, Effect, MANUAL_ACK_MODES, Receiver};
 pub(crate) use declared::{
     DeclaredClient, DeclaredFile, DeclaredInstance, VaryingKey, describe_declared_environments,
 };
+pub use entry::ClientEntry;
 pub(crate) use evidence::{EvidenceLevel, Inference};
 pub(crate) use file_span::FileSpan;
 pub(crate) use flatten::{attach, flatten_alone};
 pub(crate) use framework_commits::FrameworkCommits;
+pub(crate) use host::Host;
 pub(crate) use insertion::{Insertion, PrefixedInsertion};
 pub(crate) use late_commit::LateCommit;
 pub(crate) use layer::ClientLayer;
@@ -58,6 +67,9 @@ pub(crate) use setting::{
     SettingLocation,
 };
 pub(crate) use sink::{ExactlyOnceSink, JobLimits, Period, TransactionalIdPrefix};
+pub(crate) use source_map::SourceMap;
 pub(crate) use stack::LayeredClient;
+pub(crate) use types::Bases;
+pub use types::{Client, ParsedFile};
 pub(crate) use unread_source::UnreadSource;
 pub(crate) use workload::Workload;

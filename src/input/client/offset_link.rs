@@ -1,7 +1,5 @@
 //! Connects a transactional producer with the consumers whose offsets it commits.
 
-use crate::{input::document::Document, kafka::key};
-
 /// A client's part in committing offsets within a transaction. A producer and a consumer of one service belong
 /// together if they have the same route.
 #[derive(Clone)]
@@ -23,13 +21,4 @@ pub(crate) enum OffsetRoute {
     Binder(Option<String>),
     /// SmallRye's `KafkaTransactions`, whose input channel has `commit-strategy=ignore`.
     Channel,
-}
-
-impl Document {
-    pub(crate) fn has_transactional_id(&self) -> bool {
-        key::TRANSACTIONAL_ID.counterpart(self.family()).is_some_and(|key| {
-            self.last(key.name()).is_some()
-                || self.framework_settings().iter().any(|given| given.key == key.name())
-        })
-    }
 }

@@ -110,7 +110,7 @@ pub(crate) enum OtherReader {
 /// The location of a setting in a file. Edits go through the grammar of the entry's document.
 #[derive(Clone)]
 pub(crate) struct SettingLocation {
-    pub(super) document: Arc<Document>,
+    pub(super) document: Document,
     pub(super) entry: usize,
     /// The key as it is spelled in the file.
     pub(crate) raw_key: String,
@@ -172,15 +172,6 @@ impl LayerSetting {
         }
     }
 
-    /// Points a setting that was taken from a flattened client at the line of its own file.
-    pub(crate) fn locate_in_own_file(&mut self) {
-        while let Some(at) = self.location()
-            && let Some(own) = at.entry().setting().and_then(Self::location)
-        {
-            self.origin = LayerOrigin::File(SettingLocation { editable: at.editable, ..own.clone() });
-        }
-    }
-
     /// Limits the setting to `releases`.
     pub(crate) fn with_releases(self, releases: VersionSet) -> Self {
         Self { releases: Some(releases), ..self }
@@ -239,10 +230,9 @@ impl From<&str> for LayerValue {
 }
 
 impl SettingLocation {
-    /// Returns the location of an entry of a parsed file, or of one of its parts.
     pub(crate) fn of(entry: Entry<'_>, editable: Editable) -> Self {
         Self {
-            document: entry.document().shared_copy(),
+            document: entry.document().clone(),
             entry: entry.index,
             raw_key: entry.raw_key().into(),
             value_span: entry.value_span,

@@ -26,7 +26,7 @@ use crate::{
 ///
 /// Readers stack the layers in the order in which the runtime applies them, so the last setting of a key
 /// wins. The layers may come from many files, but the client is listed under exactly one. `attach` flattens
-/// the client into a part of that file's document, which is the form that rules read.
+/// the layers into a `Client` of that file, which is the form that rules read.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "separate facts about a client, not states")]
 pub(crate) struct LayeredClient {
@@ -152,9 +152,9 @@ impl LayeredClient {
     /// Creates a client that loads plain properties files. New keys go in `file`.
     pub(crate) fn of_files(file: &Document, layers: Vec<ClientLayer>) -> Self {
         let mut client = Self { has_whole_files: true, ..Self::new(file.source(), layers) };
-        client.metadata.name = file.file_name().into();
+        client.metadata.name = file.source().file_name().into();
         client.insertion =
-            Some(Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: String::new() }));
+            Some(Arc::new(PrefixedInsertion { document: file.clone(), prefix: String::new() }));
         client
     }
 
@@ -198,7 +198,7 @@ impl LayeredClient {
 
     /// Returns the client's configuration file if it is embedded in another file, such as a ConfigMap.
     pub(crate) fn embedded_file(&self) -> Option<&Document> {
-        let mut documents = self.layers.iter().filter_map(|layer| layer.document.as_deref());
+        let mut documents = self.layers.iter().filter_map(|layer| layer.document.as_ref());
         documents.find(|document| document.embedded_text().is_some())
     }
 

@@ -13,10 +13,13 @@ use super::{
 };
 use crate::{
     base::source::Source,
-    input::client::{
-        ClientLayer, FileSpan, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames, UnreadSource,
+    input::{
+        client::{
+            ClientLayer, FileSpan, Host, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames,
+            UnreadSource,
+        },
+        document::{ClientKind, Limit, Syntax},
     },
-    input::document::{ClientKind, Host, Limit, Syntax},
     kafka::DeliveryUse,
 };
 

@@ -5,9 +5,10 @@ use crate::{
     base::{source::Source, version::VersionSet},
     input::{
         client::{
-            Caveat, FileSpan, FrameworkCommits, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem,
+            Caveat, FileSpan, FrameworkCommits, Host, LayerOrigin, LayerSetting, LayerValue, OffsetLink,
+            Problem,
         },
-        document::{Because, ClientKind, Host},
+        document::{Because, ClientKind},
     },
     kafka::{ClientType, DeliveryUse, KeyId},
 };

@@ -16,6 +16,7 @@ use crate::{
     base::source::{Source, is_utf16},
     input::{
         assembly::Files,
+        client::Client,
         document::{Change, Comment, Document, EmbeddedText, Entry, GapKind, NewEntry, Syntax, embed},
         layout::BuildFiles,
         properties,
@@ -25,7 +26,7 @@ use crate::{
 
 /// A `.properties` or YAML file with one entry for each property.
 pub(crate) struct ConfigFile {
-    pub(crate) document: Arc<Document>,
+    pub(crate) document: Document,
     /// The section, path and shape of each entry in the document.
     leaves: Vec<Leaf>,
     /// The standalone document and its span mapping, if the file is embedded in another.
@@ -33,20 +34,25 @@ pub(crate) struct ConfigFile {
 }
 
 impl ConfigFile {
+    /// Returns the file as a plain client would read it.
+    pub(crate) fn as_client(&self) -> Client {
+        self.document.clone().into()
+    }
+
     pub(crate) fn parse(source: &Source, is_yaml: bool) -> Self {
         let is_yaml = is_yaml || yaml::is_unnamed_yaml(source);
         Self::of(if is_yaml { yaml::read_properties(source) } else { read_properties(source) })
     }
 
     fn of((document, leaves): (Document, Vec<Leaf>)) -> Self {
-        Self { document: Arc::new(document), leaves, embedded: None }
+        Self { document, leaves, embedded: None }
     }
 
     /// Parses a file that is embedded in another, such as a value in a ConfigMap.
     pub(crate) fn parse_embedded(outer: &Source, name: &str, text: Arc<dyn EmbeddedText>) -> Self {
         let inner = Self::parse(&Source::new(name, text.text().into()), is_yaml(name.as_ref()));
-        let document = Arc::new(embed(outer, inner.document.copy(), Arc::clone(&text), 0));
-        Self { document, leaves: inner.leaves, embedded: Some((inner.document.copy(), text)) }
+        let document = embed(outer, inner.document.clone(), Arc::clone(&text));
+        Self { document, leaves: inner.leaves, embedded: Some((inner.document.clone(), text)) }
     }
 
     pub(crate) fn entries(&self) -> impl Iterator<Item = (Entry<'_>, &Leaf)> {
@@ -78,7 +84,7 @@ impl ConfigFile {
         path: &[String],
         new: NewEntry<'_>,
     ) -> Option<Change> {
-        let document = self.embedded.as_ref().map_or(&*self.document, |(inner, _)| inner);
+        let document = self.embedded.as_ref().map_or(&self.document, |(inner, _)| inner);
         let change = if document.syntax() == Syntax::Yaml {
             yaml::insert_nested(
                 document.source(),
@@ -87,7 +93,8 @@ impl ConfigFile {
                 new,
             )?
         } else {
-            let has_sections = document.comments().any(|comment| is_separator(&document.text(comment.span)));
+            let has_sections =
+                document.comments().any(|comment| is_separator(&document.source().text(comment.span)));
             let after = if after.is_none() && has_sections { neighbours.last().copied() } else { after };
             document.with_entry(
                 after.map(|index| document.entry(index)),
@@ -128,10 +135,10 @@ fn separator_lines(document: &Document) -> Vec<usize> {
     let comments: Vec<Comment> = document.comments().collect();
     let separators = comments.chunk_by(|a, b| next_entry(a) == next_entry(b)).filter_map(|run| {
         let (last, before) = run.split_last()?;
-        let follows_comment = before
-            .last()
-            .is_some_and(|other| marker(other) == marker(last) && !is_separator(&document.text(other.span)));
-        (is_separator(&document.text(last.span)) && !follows_comment).then_some(last.line)
+        let follows_comment = before.last().is_some_and(|other| {
+            marker(other) == marker(last) && !is_separator(&document.source().text(other.span))
+        });
+        (is_separator(&document.source().text(last.span)) && !follows_comment).then_some(last.line)
     });
     separators.collect()
 }
@@ -164,7 +171,7 @@ impl ConfigFiles for Files {
             kind => kind,
         })?;
         // The general reader converts YAML in UTF-16.
-        let converted = if is_utf16(source.bytes()) { self.document(path).ok() } else { None };
+        let converted = if is_utf16(source.bytes()) { self.parsed(path).ok() } else { None };
         Ok(self.cached(path, || {
             let source = converted.as_ref().map_or(&source, |file| file.source());
             if is_yaml && source.contains_any(&["\\${"]) && is_expanded_by_build(path, self) {

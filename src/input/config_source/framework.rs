@@ -10,9 +10,11 @@ use super::{
 };
 use crate::{
     base::version::VersionSet,
-    input::assembly::FrameworkVersion,
-    input::client::LayerSetting,
-    input::document::{Gap, Host, Limit},
+    input::{
+        assembly::FrameworkVersion,
+        client::{Host, LayerSetting},
+        document::{Gap, Limit},
+    },
 };
 
 pub(crate) const PROFILE_SETS: Limit = Limit::new(2000, "profiles in one application");

@@ -86,8 +86,7 @@ impl Insertion for PropertyInsertion {
             self.target.properties().map(|property| property.location.entry().index).collect();
         neighbours.sort_unstable();
         let is_neighbour = |entry: &Entry<'_>| {
-            std::ptr::eq(entry.document(), Arc::as_ptr(&file.document.shared_copy()))
-                && neighbours.contains(&entry.index)
+            entry.document().id() == file.document.id() && neighbours.contains(&entry.index)
         };
         let after = after.filter(is_neighbour).map(|entry| entry.index);
         let path = self.overriding_path(new.key).unwrap_or_else(|| self.path(&self.map, new.key));

@@ -13,7 +13,7 @@ use crate::{
     input::{
         client::{
             ClientLayer, DeploymentFacts, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
-            PrefixedInsertion, SettingLocation, attach,
+            ParsedFile, PrefixedInsertion, SettingLocation, attach,
         },
         document::{ClientKind, Document, Gap, Grammar, Syntax, UNKNOWN, unparsed_document},
     },
@@ -25,7 +25,7 @@ pub(crate) type GrammarFactory<'g> = &'g dyn Fn(Option<Syntax>, GrammarContext) 
 /// The clients, workers and brokers that a deployment file configures.
 ///
 /// The clients still have their layers, so that an assembler can add the files of an application before
-/// `to_document` flattens them. The other fields refer to `clients` by index, so its order matters.
+/// `to_file` flattens them. The other fields refer to `clients` by index, so its order matters.
 pub(crate) struct Deployment {
     /// The file's document, before the clients are attached as parts.
     pub(crate) document: Document,
@@ -62,8 +62,8 @@ impl Deployment {
     }
 
     /// Returns the file's document with the clients attached as parts.
-    pub(crate) fn to_document(&self) -> Document {
-        attach(self.document.copy(), self.clients.clone())
+    pub(crate) fn to_file(&self) -> ParsedFile {
+        attach(self.document.clone(), self.clients.clone())
     }
 
     /// Links `client` to the brokers listed in its `bootstrap.servers`, unless it is already linked.
@@ -149,7 +149,7 @@ fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_
     if !part.is_container() {
         let document = part.document(source, &|context| grammars(None, context));
         layers.push(build_layer(&document, &[]));
-        insertion = Some(document.shared_copy());
+        insertion = Some(document.clone());
     }
 
     for environment in &part.environment.layers {
@@ -166,7 +166,7 @@ fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_
 
             // A new line in `.env` reaches a service only if the service passes it on.
             if !environment.is_inherited && document.source().file_name() != ".env" {
-                insertion = Some(document.shared_copy());
+                insertion = Some(document.clone());
             }
         }
     }
@@ -189,7 +189,7 @@ fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_
     // Help text needs the names of variables even if there is nowhere to insert one.
     let insertion = insertion.unwrap_or_else(|| {
         let empty = Part { image: part.image, ..Part::default() };
-        empty.document(source, &|context| grammars(None, context)).shared_copy()
+        empty.document(source, &|context| grammars(None, context)).clone()
     });
 
     LayeredClient {
@@ -222,11 +222,7 @@ fn build_layer(document: &Document, variables: &[EnvVar]) -> ClientLayer {
         location.via = variable.and_then(|variable| variable.via.clone());
         LayerSetting::new(entry.key, parse_value(entry.marked_value()), LayerOrigin::File(location))
     });
-    ClientLayer {
-        reports_duplicates: true,
-        document: Some(document.shared_copy()),
-        ..ClientLayer::new(settings)
-    }
+    ClientLayer { reports_duplicates: true, document: Some(document.clone()), ..ClientLayer::new(settings) }
 }
 
 fn parse_value(text: &str) -> LayerValue {

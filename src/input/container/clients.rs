@@ -13,7 +13,10 @@ use super::{
 };
 use crate::{
     base::source::Span,
-    input::document::{ClientKind, Host, Limit},
+    input::{
+        client::Host,
+        document::{ClientKind, Limit},
+    },
 };
 
 const SETTINGS: Limit = Limit::new(262_144, "settings in one YAML file");

@@ -8,10 +8,11 @@ use super::{
     strimzi::{IDENTITY_FIELDS, read_strimzi_resource},
 };
 use crate::{
-    base::rule_id,
-    base::source::Source,
-    input::client::Problem,
-    input::document::{ClientKind, Host},
+    base::{rule_id, source::Source},
+    input::{
+        client::{Host, Problem},
+        document::ClientKind,
+    },
 };
 
 /// A Connect cluster, with the group id and storage topics that it must not share with another.

@@ -52,7 +52,10 @@ pub(crate) use transactional_ids::{id_on_shared_brokers, report_shared_ids};
 
 use crate::{
     base::source::{Source, Span},
-    input::document::{ClientKind, Comment, Document, Draft, Entry, Grammar, ParsedEntry, SyntaxProblem},
+    input::{
+        client::{Client, ParsedFile},
+        document::{ClientKind, Comment, Document, Draft, Entry, Grammar, ParsedEntry, SyntaxProblem},
+    },
 };
 
 /// The settings and comments of a parsed file, grouped by client.
@@ -97,24 +100,27 @@ impl<'a> Contents<'a> {
         Self { parts, whole: Part::flatten(roots), comments }
     }
 
-    /// Builds the document. A file with one client and nothing else becomes that client's document. Otherwise
-    /// the document has all settings, with the clients as parts. `grammar` creates the grammar that edits
+    /// Builds the file. A file with one client and nothing else is that client as a whole. Otherwise
+    /// its document has all settings, and the clients are parts. `grammar` creates the grammar that edits
     /// them.
-    pub(crate) fn document(
+    pub(crate) fn into_file(
         mut self,
         source: &Source,
         grammar: impl Fn(GrammarContext) -> Box<dyn Grammar>,
-    ) -> Document {
+    ) -> ParsedFile {
         self.separate_parts();
         if let [only] = self.parts.as_slice()
             && self.whole.settings.is_empty()
             && only.metadata.reader != Some(ClientKind::Application)
         {
-            return build_document(&[only], &self.comments, source, &grammar)
-                .with_metadata(only.metadata.clone());
+            let document = build_document(&[only], &self.comments, source, &grammar);
+            return Client::from(document).with_metadata(only.metadata.clone()).into();
         }
-        let parts = self.parts.iter().map(|part| part.document(source, &grammar));
-        self.whole_document(source, &grammar).replace_parts(parts.collect())
+        let parts = self
+            .parts
+            .iter()
+            .map(|part| Client::from(part.document(source, &grammar)).with_metadata(part.metadata.clone()));
+        ParsedFile::from(self.whole_document(source, &grammar)).with_parts(parts.collect())
     }
 
     /// Removes the clients' settings from `whole`, and moves its syntax problems to the first client checked
@@ -138,7 +144,7 @@ type MakeGrammar<'g> = &'g dyn Fn(GrammarContext) -> Box<dyn Grammar>;
 
 impl Part<'_> {
     fn document(&self, source: &Source, grammar: MakeGrammar<'_>) -> Document {
-        build_document(&[self], &[], source, grammar).with_metadata(self.metadata.clone())
+        build_document(&[self], &[], source, grammar)
     }
 }
 

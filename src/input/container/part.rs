@@ -9,10 +9,12 @@ use super::{
 };
 use crate::{
     base::source::{Source, Span},
-    input::client::{Inference, Problem, Workload},
-    input::document::{
-        ClientKind, ClientMetadata, Entry, FrameworkSetting, Gap, Host, Nested, ParsedEntry, SyntaxKind,
-        SyntaxProblem, UNKNOWN,
+    input::{
+        client::{Host, Inference, Problem, Workload},
+        document::{
+            ClientKind, ClientMetadata, Entry, FrameworkSetting, Gap, Nested, ParsedEntry, SyntaxKind,
+            SyntaxProblem, UNKNOWN,
+        },
     },
 };
 

@@ -3,12 +3,11 @@
 use std::collections::HashMap;
 
 use crate::{
-    base::rule_id,
-    base::version::{VersionSet, releases},
-    input::{
-        client::{LayerValue, LayeredClient, Problem, SettingLocation},
-        document::Host,
+    base::{
+        rule_id,
+        version::{VersionSet, releases},
     },
+    input::client::{Host, LayerValue, LayeredClient, Problem, SettingLocation},
 };
 
 /// Reports each producer that shares its transactional id and brokers with an earlier service in the same

@@ -1,10 +1,10 @@
 //! Builds a document from the entries and comments that a reader finds.
 
-use std::{borrow::Cow, sync::OnceLock};
+use std::{borrow::Cow, sync::Arc};
 
 use super::{
     record::{CommentRecord, CompactSpan, DecodedEntry, Lookups, Nested, Record, Separator, saturating_u32},
-    types::{Comment, Document, Grammar},
+    types::{Comment, Document, Grammar, Parsed},
 };
 use crate::base::source::{Source, Span};
 
@@ -114,25 +114,16 @@ impl Draft {
     /// Builds the document from the entries and comments added so far.
     #[must_use]
     pub fn finish(self, source: Source, grammar: Box<dyn Grammar>) -> Document {
-        Document {
+        let parsed = Parsed {
             source,
             records: self.records.into_boxed_slice(),
             decoded: self.decoded.into_boxed_slice(),
             comments: self.comments.into_boxed_slice(),
             malformed: self.malformed,
-            utf16: None,
-            parts: Box::default(),
-            metadata: None,
-            gaps: Vec::new(),
-            grammar: grammar.into(),
-            source_map: None,
-            backing: None,
-            worker: None,
-            bases: None,
-            identity: OnceLock::new(),
-            shared: OnceLock::new(),
+            grammar,
             lookups: Lookups::default(),
-        }
+        };
+        Document { parsed: Arc::new(parsed), utf16: None, gaps: Arc::default() }
     }
 }
 

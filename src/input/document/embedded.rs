@@ -1,4 +1,4 @@
-//! Presents the document of an embedded file as a part of the file that contains it.
+//! Presents the document of an embedded file as a section of the file that contains it.
 
 use std::{ops::Range, sync::Arc};
 
@@ -6,17 +6,15 @@ use super::{
     change::{Change, EmbeddedText, NewEntry},
     draft::{Draft, ParsedEntry},
     gap::Gap,
-    metadata::ClientMetadata,
     problem::SyntaxProblem,
     record::Nested,
     types::{Document, Entry, Grammar, Syntax},
 };
 use crate::base::source::{Source, Span};
 
-/// Converts the document of an embedded file to one whose spans refer to the outer file. `application` is the
-/// file offset of the owning application.
+/// Converts the document of an embedded file to one whose spans refer to the outer file.
 #[must_use]
-pub fn embed(source: &Source, inner: Document, text: Arc<dyn EmbeddedText>, application: usize) -> Document {
+pub fn embed(source: &Source, inner: Document, text: Arc<dyn EmbeddedText>) -> Document {
     let mut draft = Draft::with_capacity(inner.entries().len());
     for entry in inner.entries() {
         let key_span = text.outside(entry.key_span);
@@ -40,11 +38,10 @@ pub fn embed(source: &Source, inner: Document, text: Arc<dyn EmbeddedText>, appl
         );
     }
 
-    let metadata = inner.metadata.clone().map(|metadata| ClientMetadata { application, ..metadata });
     let map_gap = |gap: Gap| Gap { span: gap.span.map(|span| text.outside(span)), ..gap };
     let gaps = inner.gaps.iter().cloned().map(map_gap).collect();
     let document = draft.finish(source.clone(), Box::new(EmbeddedGrammar { document: inner, text }));
-    Document { metadata, gaps, ..document }
+    Document { gaps, ..document }
 }
 
 /// A view of an embedded document that translates its spans, problems and edits to and from the outer file.

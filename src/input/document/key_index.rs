@@ -10,7 +10,7 @@ use foldhash::quality::RandomState;
 
 /// An open-addressing hash table from each key to its last entry. It stores indices instead of copies of the
 /// keys, because ten thousand files may be in memory at once.
-pub(super) struct KeyIndex {
+pub(crate) struct KeyIndex {
     hasher: RandomState,
     /// Each slot is an entry's index plus one, or 0 if empty. There are at least twice as many slots as
     /// entries.
@@ -19,7 +19,7 @@ pub(super) struct KeyIndex {
 
 impl KeyIndex {
     /// Indexes the entries `0..entries` by the names that `name_of` returns.
-    pub(super) fn new<'a>(entries: usize, name_of: impl Fn(usize) -> &'a str) -> Self {
+    pub(crate) fn new<'a>(entries: usize, name_of: impl Fn(usize) -> &'a str) -> Self {
         let slots = vec![0; (2 * entries).next_power_of_two()].into();
         let mut names = Self { hasher: RandomState::default(), slots };
         for index in 0..entries {
@@ -30,7 +30,7 @@ impl KeyIndex {
     }
 
     /// Returns the index of the last entry with this name.
-    pub(super) fn last<'a>(&self, name: &str, name_of: impl Fn(usize) -> &'a str) -> Option<usize> {
+    pub(crate) fn last<'a>(&self, name: &str, name_of: impl Fn(usize) -> &'a str) -> Option<usize> {
         (self.slots[self.find_slot(name, name_of)] as usize).checked_sub(1)
     }
 

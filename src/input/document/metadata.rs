@@ -8,7 +8,7 @@ use crate::{base::source::Span, base::version::VersionSet};
 /// The facts that the enclosing file provides about a client, other than its entries.
 ///
 /// A plain properties file has to be classified from its name and keys. A Compose service or Strimzi resource
-/// also determines the kind of client, its release and its brokers, which readers record here. A document
+/// also determines the kind of client, its release and its brokers, which readers record here. A client
 /// with this metadata is a part.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientMetadata {

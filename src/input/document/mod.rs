@@ -15,7 +15,6 @@
 //! - decline any edit that it cannot make reliably, in which case no fix is offered;
 //! - report syntax problems ([`Grammar::problems`]) and the edits that fix them.
 
-mod bases;
 mod because;
 mod by_line;
 mod change;
@@ -25,16 +24,12 @@ mod embedded_json;
 mod find;
 mod gap;
 mod gap_kind;
-mod host;
 mod identity;
 mod joined_lines;
 mod key_index;
 mod metadata;
-mod parts;
 mod problem;
 mod record;
-mod shared;
-mod source_map;
 #[cfg(test)]
 mod tests;
 mod types;
@@ -48,16 +43,15 @@ pub use self::embedded::{EmbeddedDocument, embed};
 pub(crate) use self::embedded_json::starts_like_json;
 pub(crate) use self::gap::{Gap, Limit};
 pub use self::gap_kind::GapKind;
-pub(crate) use self::host::Host;
 pub(crate) use self::identity::NamedEnvironment;
 pub(crate) use self::identity::{
     ClientIdentity, ContainerId, EndpointKind, ServiceName, describe_environments,
 };
 pub(crate) use self::joined_lines::JoinedLines;
+pub(crate) use self::key_index::KeyIndex;
 pub use self::metadata::{ClientKind, ClientMetadata, Container, DeclaredReleases, FrameworkSetting};
 pub use self::problem::{SyntaxKind, SyntaxProblem};
 pub use self::record::{MAX_OFFSET, Nested, Separator};
-pub(crate) use self::source_map::SourceMap;
-pub(crate) use self::types::{Bases, UNKNOWN};
 pub use self::types::{Comment, Document, Entry, Grammar, Syntax};
+pub(crate) use self::types::{DocumentId, UNKNOWN};
 pub use self::unparsed::unparsed_document;

@@ -114,3 +114,9 @@ pub enum SyntaxKind {
         what: &'static str,
     },
 }
+
+impl SyntaxProblem {
+    pub(crate) const fn is_parse_error(&self) -> bool {
+        matches!(self.kind, SyntaxKind::Broken { .. })
+    }
+}

@@ -84,18 +84,6 @@ pub(super) struct Lookups {
     pub(super) by_key: OnceLock<KeyIndex>,
     /// The last entry for each key as it is spelt in the file.
     pub(super) by_raw_key: OnceLock<KeyIndex>,
-    /// The entries of all parts, in file order and without duplicates.
-    pub(super) part_entries: OnceLock<Box<[PartEntry]>>,
-}
-
-/// An entry that belongs to one or more parts of a document.
-pub(super) struct PartEntry {
-    /// The span of the key and the value.
-    pub(super) span: Span,
-    /// The index of the first part that contains the entry.
-    pub(super) part: usize,
-    /// Whether all parts that contain the entry have the same profile.
-    pub(super) has_one_profile: bool,
 }
 
 /// Converts an offset or line number to `u32`. No file is large enough for this to saturate.

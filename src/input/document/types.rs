@@ -1,74 +1,40 @@
 //! Defines `Document`, its entries, and the `Grammar` trait for syntax-specific operations.
 
-use std::{
-    any::Any,
-    fmt,
-    ops::Range,
-    sync::{Arc, OnceLock},
-};
+use std::{fmt, ops::Range, sync::Arc};
 
 use super::{
     change::{Change, EmbeddedText, NewEntry},
     gap::Gap,
-    identity::ClientIdentity,
-    metadata::ClientMetadata,
-    problem::{SyntaxKind, SyntaxProblem},
+    problem::SyntaxProblem,
     record::{CommentRecord, DecodedEntry, Lookups, Record, Separator},
-    source_map::SourceMap,
 };
 use crate::base::source::{Source, Span};
 
-/// An ordered list of settings with their source locations, independent of the file's syntax.
+/// The entries and comments of a file, or of one section of it, independent of the file's syntax.
 ///
-/// A document represents one of three things:
-///
-/// 1. **A file**, with its entries and comments. It is parsed once and then serves every query. A plain
-///    properties file is checked directly in this form.
-/// 2. **A part**: the settings of one client within a file, such as a connector in a JSON list. It has
-///    Kafka's flat keys and a `ClientMetadata`, and is listed in `parts` of the file's document. A file that
-///    contains only one client may itself be that part.
-/// 3. **A flattened client**: a part with the winning settings of a client that was assembled from layers,
-///    such as profiles, environment variables and code. Its entries may come from several files, and their
-///    values may be partly or wholly unknown.
-///
-/// One type serves all three so that rules and fixes work the same way for every input. Entries are ordered
-/// by position, and the last entry for a key takes effect. The spans of a flattened client may point beyond
-/// the end of `source`, so resolve them with `Document::locate`.
+/// Entries are ordered by position, and the last entry for a key takes effect. A clone shares them.
+#[derive(Clone)]
 pub struct Document {
+    pub(super) parsed: Arc<Parsed>,
+    pub(super) utf16: Option<Arc<Document>>,
+    pub(super) gaps: Arc<[Gap]>,
+}
+
+/// What a reader found in the text of a document.
+pub(super) struct Parsed {
     pub(super) source: Source,
     pub(super) records: Box<[Record]>,
     /// The text of entries that differ from the source bytes, each with its record's index and sorted by it.
     pub(super) decoded: Box<[(u32, DecodedEntry)]>,
     pub(super) comments: Box<[CommentRecord]>,
     pub(super) malformed: Option<Span>,
-    pub(super) utf16: Option<Box<Document>>,
-    pub(super) parts: Box<[Document]>,
-    pub(super) metadata: Option<ClientMetadata>,
-    pub(super) gaps: Vec<Gap>,
-    pub(super) grammar: Arc<dyn Grammar>,
-    /// The mapping from spans to files, if entries come from several files.
-    pub(super) source_map: Option<Arc<SourceMap>>,
-    /// The value that the document was built from, such as a layered client.
-    pub(super) backing: Option<Arc<dyn Any + Send + Sync>>,
-    /// The Connect worker that runs this connector, if it is known.
-    pub(super) worker: Option<Arc<Document>>,
-    /// The files that may be loaded first, if this is a fragment.
-    pub(super) bases: Option<Arc<Bases>>,
-    /// The service and name of the client, which depend on the other files of a run.
-    pub(super) identity: OnceLock<Arc<ClientIdentity>>,
-    pub(super) shared: OnceLock<Arc<Document>>,
+    pub(super) grammar: Box<dyn Grammar>,
     pub(super) lookups: Lookups,
 }
 
-/// The bases of a plain client file that nothing is known to load.
-pub(crate) struct Bases {
-    /// The files, in the assumed order of loading.
-    pub(crate) files: Vec<Source>,
-    /// Whether the fragment and a base both have an address, so that the fragment may be used instead of that base.
-    pub(crate) may_be_replaced: bool,
-    /// The fragment's file with one part, which has the lines of all files. The fragment's lines keep their spans.
-    pub(crate) stacked: Document,
-}
+/// Identifies a document and its clones, for as long as one of them exists.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct DocumentId(usize);
 
 /// The marker for the unknown part of a value. Unlike a placeholder, it is never taken literally.
 pub(crate) const UNKNOWN: &str = "‹unknown›";
@@ -129,6 +95,11 @@ pub enum Syntax {
 }
 
 impl Syntax {
+    /// Whether a parser of this syntax rejects the whole file for one mistake.
+    pub(crate) const fn is_strict(self) -> bool {
+        matches!(self, Self::Json | Self::Yaml)
+    }
+
     /// Formats a setting as a line that users can paste.
     pub(crate) fn format_line(self, name: &str, value: &str) -> String {
         match self {
@@ -232,24 +203,28 @@ pub trait Grammar: Send + Sync {
 impl Document {
     /// Returns the source file of the document.
     #[must_use]
-    pub const fn source(&self) -> &Source {
-        &self.source
+    pub fn source(&self) -> &Source {
+        &self.parsed.source
+    }
+
+    pub(crate) fn id(&self) -> DocumentId {
+        DocumentId(Arc::as_ptr(&self.parsed).addr())
     }
 
     /// Returns the syntax that the document was parsed as.
     #[must_use]
     pub fn syntax(&self) -> Syntax {
-        self.grammar.syntax()
+        self.parsed.grammar.syntax()
     }
 
     /// Iterates over the entries in file order. If a key repeats, the client uses the last entry.
     pub fn entries(&self) -> impl DoubleEndedIterator<Item = Entry<'_>> + ExactSizeIterator + Clone {
-        (0..self.records.len()).map(|index| self.entry(index))
+        (0..self.parsed.records.len()).map(|index| self.entry(index))
     }
 
     /// Iterates over the entries from index `first`, which may be out of bounds.
     pub fn entries_from(&self, first: usize) -> impl DoubleEndedIterator<Item = Entry<'_>> + Clone {
-        (first..self.records.len()).map(|index| self.entry(index))
+        (first..self.parsed.records.len()).map(|index| self.entry(index))
     }
 
     /// Returns the entry at `index`.
@@ -260,7 +235,7 @@ impl Document {
     #[inline]
     pub fn entry(&self, index: usize) -> Entry<'_> {
         crate::base::source::steps::count(1);
-        let record = &self.records[index];
+        let record = &self.parsed.records[index];
         let key_span = record.key.span();
         let value_span = record.value.span();
         let value = self.decoded_text(index).and_then(|decoded| decoded.value.as_deref());
@@ -268,7 +243,7 @@ impl Document {
         Entry {
             index,
             key: self.key(index),
-            value: value.or_else(|| self.source.borrowed_text(value_span)).unwrap_or_default(),
+            value: value.or_else(|| self.parsed.source.borrowed_text(value_span)).unwrap_or_default(),
             key_span,
             value_span,
             separator: record.separator,
@@ -282,7 +257,7 @@ impl Document {
 
     /// Iterates over the comments in file order.
     pub fn comments(&self) -> impl Iterator<Item = Comment> {
-        (0..self.comments.len()).map(|index| self.comment(index))
+        (0..self.parsed.comments.len()).map(|index| self.comment(index))
     }
 
     /// Returns the comment at `index`.
@@ -291,34 +266,32 @@ impl Document {
     /// Panics if `index` is out of bounds.
     #[must_use]
     pub fn comment(&self, index: usize) -> Comment {
-        let CommentRecord { at, line } = self.comments[index];
+        let CommentRecord { at, line } = self.parsed.comments[index];
         Comment { span: at.span(), line: line as usize }
     }
 
     /// Returns the index of the entry that a comment applies to.
     #[must_use]
     pub fn entry_of(&self, comment: usize) -> Option<usize> {
-        self.grammar.entry_of(self, comment)
+        self.parsed.grammar.entry_of(self, comment)
     }
 
     /// Returns the nearest line above which a comment can be inserted; see [`Grammar::first_joined_line`].
     pub(crate) fn first_joined_line(&self, line: usize) -> usize {
-        self.grammar.first_joined_line(&self.source, line)
+        self.parsed.grammar.first_joined_line(&self.parsed.source, line)
     }
 
     /// Returns the span of the first malformed escape. It makes `Properties.load` throw
     /// IllegalArgumentException, so no setting reaches the client.
     #[must_use]
-    pub const fn malformed(&self) -> Option<Span> {
-        self.malformed
+    pub fn malformed(&self) -> Option<Span> {
+        self.parsed.malformed
     }
 
     /// Whether the file is invalid JSON or YAML, so that a strict parser rejects all of it.
     #[must_use]
     pub fn has_parse_error(&self) -> bool {
-        let is_strict = matches!(self.syntax(), Syntax::Json | Syntax::Yaml);
-        let is_broken = |problem: &SyntaxProblem| matches!(problem.kind, SyntaxKind::Broken { .. });
-        is_strict && self.problems(&|_| false).iter().any(is_broken)
+        self.syntax().is_strict() && self.problems(&|_| false).iter().any(SyntaxProblem::is_parse_error)
     }
 
     /// Returns the correctly decoded document if the file is UTF-16, which the client cannot read.
@@ -330,68 +303,71 @@ impl Document {
     /// Attaches the document that results from decoding the file as UTF-16.
     #[must_use]
     pub fn with_utf16_decoding(self, decoded: Option<Self>) -> Self {
-        Self { utf16: decoded.map(Box::new), ..self }
+        Self { utf16: decoded.map(Arc::new), ..self }
     }
 
     /// Returns the embedded text that the document was parsed from; see [`Grammar::inset`].
     #[must_use]
     pub fn embedded_text(&self) -> Option<Arc<dyn EmbeddedText>> {
-        self.grammar.inset()
+        self.parsed.grammar.inset()
     }
 
     /// Returns the edit that inserts an entry; see [`Grammar::with_entry`].
     #[must_use]
     pub fn with_entry(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<Change> {
-        self.grammar.with_entry(self, after, new)
+        self.parsed.grammar.with_entry(self, after, new)
     }
 
     /// Returns the file's spelling of a client key; see [`Grammar::name`].
     #[must_use]
     pub fn name_of(&self, key: &str) -> String {
-        self.grammar.name(key)
+        self.parsed.grammar.name(key)
     }
 
     /// Returns the edit that inserts a comment; see [`Grammar::with_comment`].
     #[must_use]
     pub fn with_comment(&self, target: Option<Entry<'_>>, text: &str) -> Option<Change> {
-        self.grammar.with_comment(self, target, text)
+        self.parsed.grammar.with_comment(self, target, text)
     }
 
     /// Returns the escape sequence for a character; see [`Grammar::escaped`].
     #[must_use]
     pub fn escaped(&self, character: char) -> Option<String> {
-        self.grammar.escaped(character)
+        self.parsed.grammar.escaped(character)
     }
 
     /// Returns the syntax problems in file order; see [`Grammar::problems`].
     #[must_use]
     pub fn problems(&self, is_key: &dyn Fn(&str) -> bool) -> Vec<SyntaxProblem> {
-        self.grammar.problems(self, is_key)
+        self.parsed.grammar.problems(self, is_key)
     }
 
     /// Returns the edits that fix a syntax problem; see [`Grammar::mended`].
     #[must_use]
     pub fn fixes_for(&self, problem: &SyntaxProblem) -> Vec<Change> {
-        self.grammar.mended(self, problem)
+        self.parsed.grammar.mended(self, problem)
     }
 
     #[inline]
     pub(super) fn key(&self, index: usize) -> &str {
         let decoded = self.decoded_text(index).and_then(|decoded| decoded.key.as_deref());
-        decoded.or_else(|| self.source.borrowed_text(self.records[index].key.span())).unwrap_or_default()
+        decoded
+            .or_else(|| self.parsed.source.borrowed_text(self.parsed.records[index].key.span()))
+            .unwrap_or_default()
     }
 
     /// Returns the decoded text of an entry, if it differs from the source bytes.
     #[inline]
     fn decoded_text(&self, index: usize) -> Option<&DecodedEntry> {
-        if !self.records[index].has_decoded {
+        if !self.parsed.records[index].has_decoded {
             return None;
         }
         // Fast path: in many files every entry has decoded text, so the indices coincide.
-        let is_match = |at: &usize| self.decoded.get(*at).is_some_and(|(owner, _)| *owner as usize == index);
-        let search = || self.decoded.binary_search_by_key(&index, |(owner, _)| *owner as usize).ok();
+        let is_match =
+            |at: &usize| self.parsed.decoded.get(*at).is_some_and(|(owner, _)| *owner as usize == index);
+        let search = || self.parsed.decoded.binary_search_by_key(&index, |(owner, _)| *owner as usize).ok();
         let at = Some(index).filter(is_match).or_else(search)?;
-        Some(&self.decoded[at].1)
+        Some(&self.parsed.decoded[at].1)
     }
 }
 
@@ -428,6 +404,11 @@ impl<'a> Entry<'a> {
         self.document
     }
 
+    /// Returns the file that contains the entry.
+    pub(crate) fn source(&self) -> &'a Source {
+        self.document.source()
+    }
+
     /// Returns the key as it is spelt in the file.
     #[must_use]
     pub fn raw_key(&self) -> &'a str {
@@ -458,27 +439,26 @@ impl<'a> Entry<'a> {
     /// Returns the edit that replaces the value; see [`Grammar::with_value`].
     #[must_use]
     pub fn with_value(&self, value: &str) -> Option<Change> {
-        self.document.grammar.with_value(*self, value)
+        self.document.parsed.grammar.with_value(*self, value)
     }
 
     /// Returns the edit that replaces the key; see [`Grammar::with_key`].
     #[must_use]
     pub fn with_key(&self, key: &str) -> Option<Change> {
-        self.document.grammar.with_key(*self, key)
+        self.document.parsed.grammar.with_key(*self, key)
     }
 
     /// Returns the edit that removes the entry; see [`Grammar::without`].
     #[must_use]
     pub fn removal_edit(&self) -> Option<Change> {
-        self.document.grammar.without(*self)
+        self.document.parsed.grammar.without(*self)
     }
 
     fn locate(&self, text: fn(&DecodedEntry) -> &Option<Box<str>>, span: Span, part: Range<usize>) -> Span {
         if self.document.decoded_text(self.index).is_none_or(|decoded| text(decoded).is_none()) {
-            let [start, end] = [part.start, part.end].map(|at| span.start + at.min(span.len()));
-            return Span::new(start, end.max(start));
+            return span.part(part);
         }
-        self.document.grammar.locate(&self.document.source, span, part)
+        self.document.parsed.grammar.locate(&self.document.parsed.source, span, part)
     }
 }
 
@@ -486,9 +466,9 @@ impl<'a> Entry<'a> {
 impl fmt::Debug for Document {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Document")
-            .field("source", &self.source)
+            .field("source", &self.parsed.source)
             .field("syntax", &self.syntax())
-            .field("entries", &self.records.len())
+            .field("entries", &self.parsed.records.len())
             .finish_non_exhaustive()
     }
 }

@@ -7,7 +7,6 @@ use super::{
     gap::Gap,
     types::{Document, Grammar, Syntax},
 };
-use crate::base::sort::sorted_unique;
 use crate::base::source::{Source, Span};
 
 /// Creates an empty document for a file that is not parsed. `syntax` records the kind of file.
@@ -17,26 +16,13 @@ pub fn unparsed_document(source: &Source, syntax: Syntax) -> Document {
 }
 
 impl Document {
-    /// Attaches `gaps`, the records of unchecked settings, to this document or part.
-    pub(crate) fn with_gaps(mut self, gaps: impl IntoIterator<Item = Gap>) -> Self {
-        self.gaps.extend(gaps);
-        self
+    /// Attaches `gaps`, the records of unchecked settings.
+    pub(crate) fn with_gaps(self, gaps: impl IntoIterator<Item = Gap>) -> Self {
+        Self { gaps: self.gaps.iter().cloned().chain(gaps).collect(), ..self }
     }
 
-    /// Removes the document's own gaps that `is_removed` selects.
-    pub(crate) fn without_gaps(mut self, is_removed: fn(&Gap) -> bool) -> Self {
-        self.gaps.retain(|gap| !is_removed(gap));
-        self
-    }
-
-    /// The gaps of the document and its parts, in file order and without duplicates.
-    pub(crate) fn gaps(&self) -> Vec<Gap> {
-        sorted_unique(self.gaps.iter().cloned().chain(self.parts.iter().flat_map(Self::gaps)))
-    }
-
-    /// Whether the whole file was skipped: the document has gaps, but no entries or clients.
-    pub(crate) fn is_skipped(&self) -> bool {
-        !self.gaps.is_empty() && self.records.is_empty() && self.parts.is_empty() && self.metadata.is_none()
+    pub(crate) fn gaps(&self) -> &[Gap] {
+        &self.gaps
     }
 }
 

@@ -24,7 +24,7 @@ impl Grammar for EnvFileGrammar {
     }
 
     fn with_value(&self, entry: Entry<'_>, value: &str) -> Option<Change> {
-        let is_literal = !entry.document().text(entry.value_span).contains('$');
+        let is_literal = !entry.source().text(entry.value_span).contains('$');
         (is_literal && is_safe_unquoted(value))
             .then(|| Change { span: entry.value_span, text: value.to_owned() })
     }
@@ -57,7 +57,7 @@ impl Grammar for EnvFileGrammar {
     }
 
     fn without(&self, entry: Entry<'_>) -> Option<Change> {
-        let source = entry.document().source();
+        let source = entry.source();
         let line = source.line_span(entry.line)?;
         let end = source.line_span(entry.last_line + 1).map_or(source.bytes().len(), |next| next.start);
         Some(Change { span: Span::new(line.start, end), text: String::new() })

@@ -15,8 +15,9 @@ use self::grammar::EnvFileGrammar;
 use crate::{
     base::source::Source,
     input::{
+        client::ParsedFile,
         container::{Contents, Definitions, EnvVar, GrammarContext, Interpolator, Part, Variable, variables},
-        document::{Document, Gap, GapKind, Grammar, Limit, MAX_OFFSET, Syntax, UNKNOWN, unparsed_document},
+        document::{Gap, GapKind, Grammar, Limit, MAX_OFFSET, Syntax, UNKNOWN, unparsed_document},
     },
 };
 
@@ -34,10 +35,10 @@ pub(crate) fn is_env_file_name(name: &str) -> bool {
 /// Parses an environment file. Accepts any bytes and runs in linear time. `container_image` is the image of
 /// the container that loads the file, if known. That container may set other variables.
 #[must_use]
-pub(crate) fn read(source: &Source, container_image: Option<&str>) -> Document {
+pub(crate) fn read(source: &Source, container_image: Option<&str>) -> ParsedFile {
     let (text, _) = source.as_utf8(MAX_OFFSET);
     if memchr::memchr_iter(b'\n', text.as_bytes()).count() > LINES.max {
-        return unparsed_document(source, Syntax::Data).with_gaps([LINES.exceeded()]);
+        return unparsed_document(source, Syntax::Data).with_gaps([LINES.exceeded()]).into();
     }
 
     let is_unit = unit::is_unit_file_name(source.file_name());
@@ -59,7 +60,7 @@ pub(crate) fn read(source: &Source, container_image: Option<&str>) -> Document {
     }
 
     let contents = Contents { parts, whole, comments };
-    contents.document(source, grammar_for).with_gaps(line_ending_gap(&text))
+    contents.into_file(source, grammar_for).with_gaps(line_ending_gap(&text))
 }
 
 pub(crate) fn grammar_for(context: GrammarContext) -> Box<dyn Grammar> {
@@ -75,7 +76,7 @@ pub(crate) fn read_definitions(source: &Source, is_raw: bool) -> Vec<EnvVar> {
 
 /// Parses an environment file, replacing each variable with its resolved form from `received`, if present.
 /// The resolved form has the key and value that the client sees.
-pub(crate) fn read_with_resolved_variables(source: &Source, received: &[EnvVar]) -> Document {
+pub(crate) fn read_with_resolved_variables(source: &Source, received: &[EnvVar]) -> ParsedFile {
     let (text, _) = source.as_utf8(MAX_OFFSET);
     let (variables, comments) = dotenv::parse(&text, false);
     let received: HashMap<_, _> = received.iter().map(|variable| (variable.name_span, variable)).collect();
@@ -84,7 +85,7 @@ pub(crate) fn read_with_resolved_variables(source: &Source, received: &[EnvVar])
         whole.set_variable(received.get(&variable.name_span).unwrap_or(&variable));
     }
     Contents { parts: Vec::new(), whole, comments }
-        .document(source, grammar_for)
+        .into_file(source, grammar_for)
         .with_gaps(line_ending_gap(&text))
 }
 

@@ -1,10 +1,10 @@
 use super::read;
 use crate::{
     base::source::Source,
-    input::document::{Document, Syntax},
+    input::{client::ParsedFile, document::Syntax},
 };
 
-fn parse_env(text: &str) -> Document {
+fn parse_env(text: &str) -> ParsedFile {
     read(&Source::new(".env", text.as_bytes().to_vec()), None)
 }
 
@@ -13,7 +13,8 @@ fn values_are_decoded_like_compose() {
     let document = parse_env(
         "# one\n A = b # c\nexport B=\"a\\nb\\\" # c\" # d\nC='a\\n'\nD=a#b\nE=\n\nF='open\nno variable\n",
     );
-    let all: Vec<_> = document.entries().map(|entry| (entry.key, entry.marked_value(), entry.line)).collect();
+    let all: Vec<_> =
+        document.document().entries().map(|entry| (entry.key, entry.marked_value(), entry.line)).collect();
     let expected = [
         ("A", "b", 2),
         ("B", "a\nb\" # c", 3),
@@ -24,10 +25,10 @@ fn values_are_decoded_like_compose() {
     ];
     assert_eq!(all, expected);
     let text = |span| document.source().text(span).into_owned();
-    let spans: Vec<_> = document.entries().map(|entry| text(entry.value_span)).collect();
+    let spans: Vec<_> = document.document().entries().map(|entry| text(entry.value_span)).collect();
     assert_eq!(spans, ["b", "a\\nb\\\" # c", "a\\n", "a#b", "", "'open"]);
     assert_eq!(
-        document.comments().map(|comment| text(comment.span)).collect::<Vec<_>>(),
+        document.document().comments().map(|comment| text(comment.span)).collect::<Vec<_>>(),
         ["# one", "no variable"]
     );
 }
@@ -37,11 +38,12 @@ fn systemd_unit_provides_variables_and_image() {
     let unit = "[Container]\nImage=docker.io/confluentinc/cp-kafka-connect:7.9.1\n\
                 Environment=CONNECT_GROUP__ID=a \"CONNECT_A=b c\"\nEnvironment='CONNECT_PRODUCER_ACKS=2'\n";
     let document = read(&Source::new("connect.container", unit.as_bytes().to_vec()), None);
-    let all: Vec<_> = document.entries().map(|entry| (entry.key, entry.marked_value(), entry.line)).collect();
+    let all: Vec<_> =
+        document.document().entries().map(|entry| (entry.key, entry.marked_value(), entry.line)).collect();
     assert_eq!(all, [("group_id", "a", 3), ("a", "b c", 3), ("producer.acks", "2", 4)]);
     let text = |span| document.source().text(span).into_owned();
     let spans: Vec<_> =
-        document.entries().map(|entry| (text(entry.key_span), text(entry.value_span))).collect();
+        document.document().entries().map(|entry| (text(entry.key_span), text(entry.value_span))).collect();
     assert_eq!(
         spans[1..],
         [("CONNECT_A".into(), "b c".into()), ("CONNECT_PRODUCER_ACKS".into(), "2".into())]
@@ -65,7 +67,7 @@ fn lines_after_a_non_utf8_comment_are_parsed() {
     let text =
         b"# gr\xfcn\nCONNECT_BOOTSTRAP_SERVERS=b:1\nCONNECT_GROUP_ID=c\nCONNECT_CONFIG_STORAGE_TOPIC=a\n";
     let document = read(&Source::new("a.env", text.to_vec()), None);
-    let lines: Vec<usize> = document.entries().map(|entry| entry.line).collect();
+    let lines: Vec<usize> = document.document().entries().map(|entry| entry.line).collect();
     assert_eq!(lines, [2, 3, 4]);
 }
 

@@ -110,7 +110,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
     if let Some(gap) = reason_to_skip(&script) {
         files.cache_source(&source);
         let document = unparsed_document(&source, Syntax::Properties).with_gaps([gap]);
-        return Some(Assembly { claimed: vec![Arc::new(document)], ..Assembly::default() });
+        return Some(Assembly { claimed: vec![Arc::new(document.into())], ..Assembly::default() });
     }
 
     let sinks = ForeignSinks::of(path.parent()?, files);
@@ -136,7 +136,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
     }
 
     files.cache_source(&source);
-    Some(Assembly { clients, claimed: vec![Arc::new(document)], ..Assembly::default() })
+    Some(Assembly { clients, claimed: vec![Arc::new(document.into())], ..Assembly::default() })
 }
 
 fn reason_to_skip(script: &SqlScript) -> Option<Gap> {

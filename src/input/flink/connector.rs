@@ -4,11 +4,12 @@ use std::path::Path;
 
 use crate::{
     base::version::VersionSet,
-    input::assembly::Files,
-    input::client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient},
-    input::document::{Document, FrameworkDefault, Host},
     input::{
-        document::DeclaredReleases,
+        assembly::Files,
+        client::{
+            ClientLayer, Editable, Host, LayerOrigin, LayerSetting, LayerValue, LayeredClient, ParsedFile,
+        },
+        document::{DeclaredReleases, FrameworkDefault},
         layout::{Dependencies, module_of},
     },
     kafka::Role,
@@ -51,7 +52,7 @@ pub(crate) fn shaded_release(file: &Path, files: &Files) -> Option<DeclaredRelea
 
 /// Whether a document is a SQL script whose build has no Kafka connector. The connector then comes from the cluster,
 /// and brings its own kafka-clients.
-pub(crate) fn runs_on_connector_of_cluster(document: &Document, files: &Files) -> bool {
+pub(crate) fn runs_on_connector_of_cluster(document: &ParsedFile, files: &Files) -> bool {
     let is_script = || document.parts().first().is_some_and(|table| Host::of(table) == Some(Host::Flink));
     let path = || files.path(document.source());
     let has_connector = |path: &Path| {

@@ -5,10 +5,9 @@ use std::sync::Arc;
 use crate::{
     base::rule_id,
     input::client::{
-        Caveat, CaveatEffect, ClientLayer, ExactlyOnceSink, FileSpan, LayerSetting, LayerValue,
+        Caveat, CaveatEffect, Client, ClientLayer, ExactlyOnceSink, FileSpan, LayerSetting, LayerValue,
         LayeredClient, Problem, TransactionalIdPrefix,
     },
-    input::document::Document,
     kafka::{DeliveryGuarantee, Role},
 };
 
@@ -33,8 +32,8 @@ pub(crate) fn mark_run_time_choice(client: &mut LayeredClient, at: &FileSpan) {
 
 impl ExactlyOnceSink {
     /// Returns the exactly-once sink whose producer is `client`, if any.
-    pub(crate) fn of(client: &Document) -> Option<&Self> {
-        client.client()?.commits.sink.as_deref()
+    pub(crate) fn of(client: &Client) -> Option<&Self> {
+        client.layered()?.commits.sink.as_deref()
     }
 
     pub(super) const fn may_lack_checkpoints(&self) -> bool {

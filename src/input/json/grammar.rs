@@ -39,7 +39,7 @@ impl Grammar for Json {
     }
 
     fn with_value(&self, entry: Entry<'_>, value: &str) -> Option<Change> {
-        let is_quoted = is_quoted(entry.document().source(), entry.value_span)?;
+        let is_quoted = is_quoted(entry.source(), entry.value_span)?;
         let stays_bare = !is_quoted
             && serde_json::from_str::<serde_json::Value>(value).is_ok_and(|value| !value.is_string());
         let text = if stays_bare { value.to_owned() } else { escape_string(value) };
@@ -49,13 +49,13 @@ impl Grammar for Json {
 
     fn with_key(&self, entry: Entry<'_>, key: &str) -> Option<Change> {
         // The member's name may be only the last segment of the flattened key.
-        let source = entry.document().source();
+        let source = entry.source();
         (is_quoted(source, entry.key_span)? && source.text(entry.key_span) == escape_string(entry.key))
             .then(|| Change { span: entry.key_span, text: escape_string(key) })
     }
 
     fn without(&self, entry: Entry<'_>) -> Option<Change> {
-        let source = entry.document().source();
+        let source = entry.source();
         let member = member_span(entry)?;
         let bytes = source.bytes();
         let after = bytes[member.end..]
@@ -121,8 +121,8 @@ fn is_quoted(source: &Source, span: Span) -> Option<bool> {
 
 /// Returns the span of an entry's key and value, including their quotes.
 fn member_span(entry: Entry<'_>) -> Option<Span> {
-    let quotes = usize::from(is_quoted(entry.document().source(), entry.value_span)?);
-    is_quoted(entry.document().source(), entry.key_span)?
+    let quotes = usize::from(is_quoted(entry.source(), entry.value_span)?);
+    is_quoted(entry.source(), entry.key_span)?
         .then(|| Span::new(entry.key_span.start - 1, entry.value_span.end + quotes))
 }
 

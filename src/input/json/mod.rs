@@ -18,8 +18,11 @@ use self::{
 };
 use crate::{
     base::source::{Source, Span},
-    input::container::{Contents, Node, connectors},
-    input::document::{Document, Limit, MAX_OFFSET, Syntax, SyntaxKind, SyntaxProblem, unparsed_document},
+    input::{
+        client::ParsedFile,
+        container::{Contents, Node, connectors},
+        document::{Limit, MAX_OFFSET, Syntax, SyntaxKind, SyntaxProblem, unparsed_document},
+    },
 };
 
 const SIZE_LIMIT: Limit = Limit::new(262_144, "tokens, or 100 levels of nesting, in JSON");
@@ -50,21 +53,22 @@ pub(crate) fn looks_like_json(bytes: &[u8]) -> bool {
 
 /// Parses a JSON file. Accepts any bytes and runs in linear time.
 #[must_use]
-pub(crate) fn read(source: &Source) -> Document {
+pub(crate) fn read(source: &Source) -> ParsedFile {
     // A .NET environment file may override one setting of a section without naming a broker.
     let may_override = source.file_name().starts_with("appsettings.")
         && source.contains_any(&["afka", "Acks", "Idempotence", "Producer", "Consumer"]);
     if !source.contains_any(&KAFKA_MARKERS) && !may_override {
-        return unparsed_document(source, Syntax::Json);
+        return unparsed_document(source, Syntax::Json).into();
     }
 
     let (text, encoding_error) = source.as_utf8(MAX_OFFSET);
     if is_shell_template(&text) {
-        return unparsed_document(source, Syntax::Template);
+        return unparsed_document(source, Syntax::Template).into();
     }
     let Some(ParsedJson { root, first_error, comments }) = parse(&text) else {
         return unparsed_document(source, Syntax::Data)
-            .with_gaps(text.contains("\"connector.class\":").then(|| SIZE_LIMIT.exceeded()));
+            .with_gaps(text.contains("\"connector.class\":").then(|| SIZE_LIMIT.exceeded()))
+            .into();
     };
 
     let parts = root.as_ref().and_then(connectors).unwrap_or_default();
@@ -72,7 +76,7 @@ pub(crate) fn read(source: &Source) -> Document {
     if let Some((span, because)) = encoding_error.or(first_error) {
         contents.whole.problem(SyntaxProblem { kind: SyntaxKind::Broken { because }, span, entry: None });
     }
-    contents.document(source, |about| Box::new(Json { about }))
+    contents.into_file(source, |about| Box::new(Json { about }))
 }
 
 /// Parses JSON that is part of another file. Fails with the position and cause of the first error.

@@ -1,21 +1,24 @@
 use super::read;
 use crate::{
     base::source::{Source, Span},
-    input::document::{Document, Entry, NewEntry, Syntax, SyntaxKind},
+    input::{
+        client::{Client, ParsedFile},
+        document::{Document, Entry, NewEntry, Syntax, SyntaxKind},
+    },
 };
 
-fn read_json(text: &str) -> Document {
+fn read_json(text: &str) -> ParsedFile {
     read(&Source::new("a.json", text.as_bytes().to_vec()))
 }
 
-fn pairs(document: &Document) -> Vec<(&str, &str)> {
+fn pairs(document: &Client) -> Vec<(&str, &str)> {
     document.entries().map(|entry| (entry.key, entry.marked_value())).collect()
 }
 
 /// Returns the offending text and the reason for the first syntax error.
 fn syntax_error(text: &str) -> Option<(String, String)> {
     let document = read_json(text);
-    let problems = document.problems(&|_| false);
+    let problems = document.document().problems(&|_| false);
     problems.into_iter().find_map(|problem| match problem.kind {
         SyntaxKind::Broken { because } => Some((document.source().text(problem.span).into_owned(), because)),
         _ => None,
@@ -31,14 +34,17 @@ fn reads_connectors_in_nested_flat_and_array_form() {
         r#"[{"name": "a", "config": {"connector.class": "C", "tasks.max": 2, "x": true}}]"#,
     ] {
         let document = read_json(text);
-        assert_eq!(pairs(&document), expected, "{text}");
+        assert_eq!(pairs(document.whole()), expected, "{text}");
         assert!(document.parts().is_empty());
     }
     let two = read_json(
         "[{\"connector.class\": \"C\", \"a\": 1},\n {\"name\": \"b\", \"config\": {\"connector.class\": \
          \"D\"}}]",
     );
-    assert_eq!(pairs(&two), [("connector.class", "C"), ("a", "1"), ("name", "b"), ("connector.class", "D")]);
+    assert_eq!(
+        pairs(two.whole()),
+        [("connector.class", "C"), ("a", "1"), ("name", "b"), ("connector.class", "D")]
+    );
     let parts: Vec<_> = two.parts().iter().map(pairs).collect();
     assert_eq!(
         parts,
@@ -50,12 +56,12 @@ fn reads_connectors_in_nested_flat_and_array_form() {
 #[test]
 fn non_connector_files_are_flattened_or_skipped() {
     assert_eq!(
-        pairs(&read_json(r#"{"kafka": {"bootstrap.servers": "b:1", "l": [{"a": 1}]}}"#)),
+        pairs(read_json(r#"{"kafka": {"bootstrap.servers": "b:1", "l": [{"a": 1}]}}"#).whole()),
         [("kafka.bootstrap.servers", "b:1"), ("kafka.l.a", "1")]
     );
-    assert_eq!(pairs(&read_json(r#"{"name": "left-pad", "version": "1.0.0"}"#)), []);
-    assert_eq!(pairs(&read_json("connector.class")), []);
-    assert_eq!(pairs(&read_json("")), []);
+    assert_eq!(pairs(read_json(r#"{"name": "left-pad", "version": "1.0.0"}"#).whole()), []);
+    assert_eq!(pairs(read_json("connector.class").whole()), []);
+    assert_eq!(pairs(read_json("").whole()), []);
 }
 
 #[test]
@@ -80,7 +86,7 @@ fn parser_locates_syntax_errors_and_recovers() {
         let text = format!("{{{body}");
         let with = |rest: &str| format!(r#"{{"connector.class": "C", "z": "y", {rest}"#);
         assert_eq!(syntax_error(&with(body)), Some((at.into(), because.into())), "{text}");
-        assert!(pairs(&read_json(&with(body))).contains(&("z", "y")));
+        assert!(pairs(read_json(&with(body)).whole()).contains(&("z", "y")));
     }
     for valid in [
         r#"{"connector.class": "C"} x"#,
@@ -128,7 +134,7 @@ const TEXT: &str = r#"{
 /// Applies a change to `TEXT` and asserts that the result is valid JSON.
 fn apply_change(change: impl Fn(&Document) -> Option<crate::input::document::Change>) -> String {
     let document = read_json(TEXT);
-    let change = change(&document).unwrap();
+    let change = change(document.document()).unwrap();
     let mut text = TEXT.to_owned();
     text.replace_range(change.span.start..change.span.end, &change.text);
     assert_eq!(syntax_error(&text), None, "{text}");
@@ -152,13 +158,13 @@ fn edits_produce_valid_json() {
     let added =
         apply_change(|document| document.with_entry(Some(document.entry(2)), NewEntry::new("y", "1")));
     assert!(added.contains("\"tasks.max\": 1,\n    \"y\": \"1\",\n"), "{added}");
-    assert!(read_json(TEXT).with_comment(None, "x").is_none());
+    assert!(read_json(TEXT).document().with_comment(None, "x").is_none());
 }
 
 #[test]
 fn value_ranges_are_located_across_escapes() {
     let document = read_json(TEXT);
-    let entry = document.last("x").unwrap();
+    let entry = document.document().last("x").unwrap();
     assert_eq!(entry.marked_value(), "a\né😀b");
     for (part, raw) in [
         (0..1, "a"),

@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use super::section::{Section, role_in_name};
 use crate::{
-    base::source::Source,
-    base::version::Family,
-    input::client::{ClientLayer, ClientLibrary, Insertion, LayerSetting, LayerValue, LayeredClient},
-    input::document::{Change, Entry, NewEntry},
+    base::{source::Source, version::Family},
+    input::{
+        client::{ClientLayer, ClientLibrary, Insertion, LayerValue, LayeredClient},
+        document::{Change, Entry, NewEntry},
+    },
     kafka::{self, KeyId, SASL_MECHANISMS, Type, Validator, family::property},
 };
 
@@ -33,12 +34,9 @@ pub(crate) fn client(section: &Section<'_>) -> Option<LayeredClient> {
     let layer = ClientLayer::new(entries.filter_map(|(name, entry)| {
         let key = KeyId::all_in(Family::Librdkafka).find(|key| names_match(dotnet_key_name(*key), name))?;
         Some(
-            LayerSetting::from_entry(
-                dotnet_key_name(key),
-                to_librdkafka_value(key, entry.marked_value())?,
-                *entry,
-            )
-            .with_key_as_display_name(),
+            entry
+                .to_setting(dotnet_key_name(key), to_librdkafka_value(key, entry.marked_value())?)
+                .with_key_as_display_name(),
         )
     }));
     if layer.settings.is_empty() {

@@ -7,11 +7,11 @@ use std::{
 
 use super::{dotnet, section::Section};
 use crate::{
-    base::source::file_name,
-    base::version::Family,
-    input::assembly::{Assembler, Assembly, Files},
-    input::client::{LayerSetting, LayeredClient},
-    input::document::Document,
+    base::{source::file_name, version::Family},
+    input::{
+        assembly::{Assembler, Assembly, Files},
+        client::{LayerSetting, LayeredClient, ParsedFile},
+    },
     kafka::KeyId,
 };
 
@@ -36,8 +36,7 @@ impl Assembler for DotnetEnvironments {
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
-        let (Ok(base), Ok(overlay)) = (files.document(&root.with_file_name(BASE)), files.document(root))
-        else {
+        let (Ok(base), Ok(overlay)) = (files.parsed(&root.with_file_name(BASE)), files.parsed(root)) else {
             return Assembly::default();
         };
 
@@ -61,12 +60,12 @@ fn environment_name(name: &str) -> Option<&str> {
 
 /// Builds a client for each section of an environment file, merged over `base`. Returns none if the file uses
 /// native librdkafka keys, because such a file is read separately.
-fn merged_clients(base: &Document, overlay: &Document) -> Vec<LayeredClient> {
+fn merged_clients(base: &ParsedFile, overlay: &ParsedFile) -> Vec<LayeredClient> {
     let lower = Section::from_maps(base);
     let upper = Section::from_maps(overlay);
     let is_native = |key: &str| key.contains('.') && KeyId::named_in(Family::Librdkafka, key).is_some();
-    if overlay.has_parse_error()
-        || base.has_parse_error()
+    if overlay.document().has_parse_error()
+        || base.document().has_parse_error()
         || !overlay.parts().is_empty()
         || upper.iter().flat_map(Section::keys).any(is_native)
     {

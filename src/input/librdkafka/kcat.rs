@@ -3,24 +3,25 @@
 use super::section::Section;
 use crate::{
     base::rule_id,
-    input::client::{ClientLayer, ClientLibrary, LayerSetting, LayerValue, LayeredClient, Problem},
-    input::document::{Document, Entry},
+    input::client::{
+        Client, ClientEntry, ClientLayer, ClientLibrary, LayerSetting, LayerValue, LayeredClient, Problem,
+    },
 };
 
 pub(crate) fn is_config_name(file_name: &str) -> bool {
     file_name.to_ascii_lowercase().split(['.', '-', '_']).any(|word| matches!(word, "kcat" | "kafkacat"))
 }
 
-pub(crate) fn client(document: &Document) -> LayeredClient {
+pub(crate) fn client(document: &Client) -> LayeredClient {
     // kcat splits a line at its first `=` and does not trim the parts.
-    let is_readable = |entry: &Entry<'_>| {
+    let is_readable = |entry: &ClientEntry<'_>| {
         document.source().bytes().get(entry.key_span.end) == Some(&b'=') && !entry.key.starts_with(';')
     };
     let (readable, malformed): (Vec<_>, Vec<_>) = document.entries().partition(is_readable);
     let layer =
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(readable.into_iter().flat_map(settings)) };
 
-    let is_template = |entry: &Entry<'_>| entry.key.starts_with(['{', '<', '$']);
+    let is_template = |entry: &ClientEntry<'_>| entry.key.starts_with(['{', '<', '$']);
     let problems = malformed.into_iter().filter(|entry| !is_template(entry)).map(|entry| {
         Problem::new(rule_id::BINDING_REJECTS_SETTING, entry.key)
             .with_location(entry)
@@ -35,19 +36,19 @@ pub(crate) fn client(document: &Document) -> LayeredClient {
 }
 
 /// Converts one `kcat.conf` entry to the librdkafka settings that kcat applies.
-fn settings(entry: Entry<'_>) -> Vec<LayerSetting> {
+fn settings(entry: ClientEntry<'_>) -> Vec<LayerSetting> {
     let value = entry.marked_value().trim_end();
     match entry.key {
-        "sasl.jaas.config" if is_plain_login(value) => ["sasl.username", "sasl.password"]
-            .map(|key| LayerSetting::from_entry(key, LayerValue::Unknown, entry))
-            .into(),
+        "sasl.jaas.config" if is_plain_login(value) => {
+            ["sasl.username", "sasl.password"].map(|key| entry.to_setting(key, LayerValue::Unknown)).into()
+        }
         "ssl.endpoint.identification.algorithm" => Vec::new(),
         key if key.starts_with("schema.registry.") => Vec::new(),
         // kcat tries the topic properties first.
         "enable.auto.commit" => {
-            vec![LayerSetting::from_entry("topic.enable.auto.commit", value.into(), entry)]
+            vec![entry.to_setting("topic.enable.auto.commit", value.into())]
         }
-        key => vec![LayerSetting::from_entry(key, value.into(), entry)],
+        key => vec![entry.to_setting(key, value.into())],
     }
 }
 

@@ -1,14 +1,12 @@
 //! Builds clients from sections that use the library's native key names.
 
-use std::sync::Arc;
-
 use super::section::Section;
 use crate::{
     base::version::Family,
-    input::client::{
-        ClientLayer, ClientLibrary, Inference, LayerSetting, LayerValue, LayeredClient, PrefixedInsertion,
+    input::{
+        client::{ClientEntry, ClientLayer, ClientLibrary, Inference, LayerValue, LayeredClient},
+        document::Syntax,
     },
-    input::document::{Entry, Syntax},
     kafka::{KeyId, family::closest_name},
 };
 
@@ -20,9 +18,9 @@ pub(crate) fn verbatim_client(section: &Section<'_>, library: ClientLibrary) -> 
 /// Builds a client from a section that application code loads. Application-defined keys are left out.
 pub(crate) fn loaded_client(section: &Section<'_>, library: ClientLibrary) -> LayeredClient {
     let is_passed =
-        |key: &str, entry: Entry<'_>| is_client_setting(library.family(), key, entry.marked_value());
+        |key: &str, entry: ClientEntry<'_>| is_client_setting(library.family(), key, entry.marked_value());
     let passed_value =
-        |key: &str, entry: Entry<'_>| if is_passed(key, entry) { loaded_value(entry) } else { None };
+        |key: &str, entry: ClientEntry<'_>| if is_passed(key, entry) { loaded_value(entry) } else { None };
     let client = build_client(section, library, passed_value);
 
     // The library rejects unknown keys, so if the map contains any, the application must be filtering it.
@@ -34,21 +32,18 @@ pub(crate) fn loaded_client(section: &Section<'_>, library: ClientLibrary) -> La
 fn build_client(
     section: &Section<'_>,
     library: ClientLibrary,
-    value: impl Fn(&str, Entry<'_>) -> Option<LayerValue>,
+    value: impl Fn(&str, ClientEntry<'_>) -> Option<LayerValue>,
 ) -> LayeredClient {
     let layers = [&section.inherited, &section.entries].map(|entries| {
         let settings = entries.iter().filter_map(|(key, entry)| {
-            Some(LayerSetting::from_entry(*key, value(key, *entry)?, *entry).with_key_as_display_name())
+            Some(entry.to_setting(*key, value(key, *entry)?).with_key_as_display_name())
         });
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) }
     });
 
     let mut client = section.client(library, layers.into());
     if section.document.syntax() == Syntax::Properties {
-        client.insertion = Some(Arc::new(PrefixedInsertion {
-            document: section.document.shared_copy(),
-            prefix: String::new(),
-        }));
+        client.insertion = Some(section.document.insertion_under(String::new()));
     } else {
         client.metadata.is_completed = true;
     }
@@ -78,7 +73,7 @@ fn is_client_setting(family: Family, key: &str, value: &str) -> bool {
 
 /// Normalises a value as configuration loaders commonly do, for example by removing quotes and trailing
 /// comments. Returns `None` if it is left empty for code to fill in.
-fn loaded_value(entry: Entry<'_>) -> Option<LayerValue> {
+fn loaded_value(entry: ClientEntry<'_>) -> Option<LayerValue> {
     let uncommented =
         [" #", " ;"].iter().fold(entry.marked_value(), |text, mark| text.split(mark).next().unwrap_or(text));
     let text = uncommented.trim().trim_matches(['"', '\'']);
@@ -88,7 +83,7 @@ fn loaded_value(entry: Entry<'_>) -> Option<LayerValue> {
     if text.contains("%(") || text.contains("env(") {
         return Some(LayerValue::Unknown);
     }
-    if entry.document().syntax() != Syntax::Yaml {
+    if entry.client().syntax() != Syntax::Yaml {
         return Some(text.into());
     }
 

@@ -4,29 +4,33 @@ use std::collections::{HashMap, HashSet};
 
 use crate::{
     base::source::Span,
-    input::client::{ClientLayer, ClientLibrary, LayeredClient},
-    input::document::{ClientMetadata, Document, Entry},
-    input::properties::section_name,
+    input::{
+        client::{Client, ClientEntry, ClientLayer, ClientLibrary, LayeredClient, ParsedFile},
+        document::ClientMetadata,
+        properties::section_name,
+    },
     kafka::{self, KeyId, Role},
 };
 
 /// An INI section, a JSON or YAML map, or a whole flat file.
 pub(crate) struct Section<'a> {
-    pub(super) document: &'a Document,
+    pub(super) document: &'a Client,
+    /// The kind of source that the clients of the file share, such as `configmap`.
+    pub(super) holder: Option<&'static str>,
     /// The section's name or the map's path. Empty at the top level.
     pub(crate) name: &'a str,
     /// The entries, each with its key within the section.
-    pub(super) entries: Vec<(&'a str, Entry<'a>)>,
+    pub(super) entries: Vec<(&'a str, ClientEntry<'a>)>,
     /// The entries of an INI file's `[default]` section.
-    pub(super) inherited: Vec<(&'a str, Entry<'a>)>,
+    pub(super) inherited: Vec<(&'a str, ClientEntry<'a>)>,
 }
 
 impl<'a> Section<'a> {
-    fn new(document: &'a Document, name: &'a str) -> Self {
-        Self { document, name, entries: Vec::new(), inherited: Vec::new() }
+    fn new(document: &'a Client, name: &'a str) -> Self {
+        Self { document, holder: document.source_kind(), name, entries: Vec::new(), inherited: Vec::new() }
     }
 
-    pub(crate) fn from_whole_file(document: &'a Document) -> Self {
+    pub(crate) fn from_whole_file(document: &'a Client) -> Self {
         Self {
             entries: document.entries().map(|entry| (entry.key, entry)).collect(),
             ..Self::new(document, "")
@@ -34,7 +38,7 @@ impl<'a> Section<'a> {
     }
 
     /// Splits a flat file into its INI sections. A file without a `[header]` is a single section.
-    pub(crate) fn from_ini(document: &'a Document) -> Vec<Self> {
+    pub(crate) fn from_ini(document: &'a Client) -> Vec<Self> {
         let mut sections = vec![Self::new(document, "")];
         for entry in document.entries().filter(|entry| !entry.key.starts_with(';')) {
             if let Some(name) = section_name(document.source(), entry.span()) {
@@ -54,9 +58,11 @@ impl<'a> Section<'a> {
 
     /// Returns a section for each map of a JSON or YAML file, skipping entries that already belong to a
     /// client.
-    pub(crate) fn from_maps(document: &'a Document) -> Vec<Self> {
+    pub(crate) fn from_maps(file: &'a ParsedFile) -> Vec<Self> {
+        let document = file.whole();
+        let holder = file.source_kind(None);
         let claimed: HashSet<Span> =
-            document.parts().iter().flat_map(Document::entries).map(|entry| entry.key_span).collect();
+            file.parts().iter().flat_map(Client::entries).map(|entry| entry.key_span).collect();
         let mut sections: Vec<Self> = Vec::new();
         let mut open: HashMap<&str, (usize, HashSet<&str>)> = HashMap::new();
         for entry in document.entries().filter(|entry| !claimed.contains(&entry.key_span)) {
@@ -68,7 +74,7 @@ impl<'a> Section<'a> {
             let current = open.get_mut(path).and_then(|(index, keys)| keys.insert(key).then_some(*index));
             let index = current.unwrap_or_else(|| {
                 open.insert(path, (sections.len(), HashSet::from([key])));
-                sections.push(Self::new(document, path.trim_end_matches('.')));
+                sections.push(Self { holder, ..Self::new(document, path.trim_end_matches('.')) });
                 sections.len() - 1
             });
             sections[index].entries.push((key, entry));
@@ -95,11 +101,8 @@ impl<'a> Section<'a> {
         client.name = (!self.name.is_empty()).then(|| format!("section {}", self.name));
         client.is_unclaimed_section =
             client.name.is_some() && matches!(library, ClientLibrary::Java | ClientLibrary::LibrdkafkaOrJava);
-        client.metadata = ClientMetadata {
-            name: document.file_name().into(),
-            holder: document.source_kind(None),
-            ..client.metadata
-        };
+        client.metadata =
+            ClientMetadata { name: document.file_name().into(), holder: self.holder, ..client.metadata };
         client
     }
 }

@@ -13,10 +13,10 @@ use crate::{
     },
     input::{
         client::{
-            ClientLayer, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
+            ClientLayer, Editable, Explicit, Host, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
             SettingLocation,
         },
-        document::{ClientKind, ClientMetadata, DeclaredReleases, Entry, Gap, GapKind, Host},
+        document::{ClientKind, ClientMetadata, DeclaredReleases, Entry, Gap, GapKind},
     },
     kafka::{self, BrokerSetting, KeyId, Layout, Role, apache_release_for_platform, releases_beginning_with},
 };

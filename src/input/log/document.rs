@@ -11,12 +11,14 @@ use super::{
 };
 use crate::{
     base::source::{Source, Span},
-    input::client::attach,
-    input::document::{Document, Draft, Grammar, ParsedEntry, Syntax},
+    input::{
+        client::{ParsedFile, attach},
+        document::{Document, Draft, Grammar, ParsedEntry, Syntax},
+    },
 };
 
 /// Parses the output of [`condense`](super::condense) into a document. Returns `None` for any other input.
-pub(crate) fn read(source: &Source) -> Option<Document> {
+pub(crate) fn read(source: &Source) -> Option<ParsedFile> {
     let digest = Digest::decode(source.bytes())?;
 
     // Lines of several dumps may interleave, and the document needs its entries in file order.

@@ -21,7 +21,7 @@ fn project(contents: &[(&str, &str)]) -> Files {
         memory.insert(Path::new(ROOT).join(name), text);
     }
     Files::new(Arc::new(memory), ROOT.as_ref(), Arc::new(NoProject), |source| {
-        unparsed_document(&source, Syntax::Yaml)
+        unparsed_document(&source, Syntax::Yaml).into()
     })
 }
 

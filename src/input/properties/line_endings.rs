@@ -7,7 +7,7 @@ use crate::{
 
 /// Returns the span of all lines of an entry, including the final line ending.
 pub(super) fn whole_lines(entry: Entry<'_>) -> Span {
-    let source = entry.document().source();
+    let source = entry.source();
     // Fast path: one line is found from its offset, without a search by line number.
     if entry.line == entry.last_line {
         return source.whole_line(entry.key_span.start);

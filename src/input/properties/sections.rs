@@ -18,9 +18,9 @@ pub(crate) fn section_name(source: &Source, line: Span) -> Option<&str> {
     (!rest.trim_start().starts_with(['=', ':', '.'])).then_some(name.trim_start_matches('['))
 }
 
-/// Whether a flat file has a section header.
-pub(crate) fn has_sections(document: &Document) -> bool {
-    document.entries().any(|entry| section_name(document.source(), entry.span()).is_some())
+/// Whether one of the entries of a flat file is a section header.
+pub(crate) fn has_sections<'a>(mut entries: impl Iterator<Item = Entry<'a>>) -> bool {
+    entries.any(|entry| section_name(entry.source(), entry.span()).is_some())
 }
 
 /// Whether any line starts with a bracket, even one that Java would join to the line before it.

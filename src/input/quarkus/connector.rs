@@ -17,14 +17,14 @@ use crate::{
     },
     input::{
         client::{
-            CaveatEffect, Correction, FrameworkCommits, LayerSetting, LayerValue, OffsetLink, OffsetRoute,
-            Problem,
+            CaveatEffect, Correction, FrameworkCommits, Host, LayerSetting, LayerValue, OffsetLink,
+            OffsetRoute, Problem,
         },
         config_source::{
             ClientDraft, Environment, PropertyDefinition, Versions, audit::SMALLRYE, framework_defaults,
             is_for_other_role, known_text,
         },
-        document::{Because, ClientKind, FrameworkDefault, Host},
+        document::{Because, ClientKind, FrameworkDefault},
     },
     kafka::{DeliveryUse, KeyId},
 };

@@ -8,9 +8,11 @@ use super::{
 };
 use crate::{
     base::version::releases,
-    input::client::LayerSetting,
-    input::config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
-    input::document::{ClientKind, Host},
+    input::{
+        client::{Host, LayerSetting},
+        config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
+        document::ClientKind,
+    },
     kafka::KeyId,
 };
 

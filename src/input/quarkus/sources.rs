@@ -32,7 +32,7 @@ pub(super) fn from_file(file: &Arc<ConfigFile>, quotes_dotted_keys: bool) -> Vec
             Property::from_entry(prefixed.map_or(&*name, |(_, name)| name).into(), entry, leaf.shape);
         // `YamlConfigSource` leaves numbers as they are written.
         if leaf.shape == Shape::Plain && entry.marked_value().parse::<i64>().is_ok() {
-            property.text = entry.document().text(entry.value_span).into_owned();
+            property.text = entry.source().text(entry.value_span).into_owned();
         }
         property.location.raw_key.retain(|char| char != '"');
         sections.entry(prefixed.map(|(prefix, _)| prefix.into())).or_default().push(property);

@@ -7,11 +7,11 @@ use super::{
     deployment::{Deployments, Workers},
 };
 use crate::{
-    base::sort::sorted_unique,
-    base::source::Source,
-    base::vfs::Memory,
-    input::assembly::{Assembler, Files, NoProject, merge},
-    input::document::Document,
+    base::{sort::sorted_unique, source::Source, vfs::Memory},
+    input::{
+        assembly::{Assembler, Files, NoProject, merge},
+        client::ParsedFile,
+    },
 };
 
 /// Every reader whose clients can span several files.
@@ -34,8 +34,8 @@ pub(crate) const ASSEMBLERS: &[&dyn Assembler] = &[
 pub(crate) fn assemble_in_memory(
     source: Source,
     neighbours: &[Source],
-    parse: fn(Source) -> Document,
-) -> Document {
+    parse: fn(Source) -> ParsedFile,
+) -> ParsedFile {
     let working_dir = Path::new("/");
     let sources = || neighbours.iter().chain([&source]);
     let mut memory = Memory::default();
@@ -55,5 +55,5 @@ pub(crate) fn assemble_in_memory(
         roots.into_iter().chain(nested).map(|root| assembler.assemble(&root, &files))
     });
     let assembled = merge(assemblies.collect(), &files).remove(&path).unwrap_or_default();
-    assembled.into_document(|| files.document(&path)).unwrap_or_else(|_| parse(source))
+    assembled.into_file(|| files.parsed(&path)).unwrap_or_else(|_| parse(source))
 }

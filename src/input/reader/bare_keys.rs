@@ -3,7 +3,6 @@
 use std::{
     collections::HashSet,
     path::{Path, PathBuf},
-    sync::Arc,
 };
 
 #[cfg(feature = "tree-sitter")]
@@ -16,9 +15,9 @@ use crate::{
             is_framework_key, is_only_for_clients, possible_client_keys,
         },
         assembly::{Assembler, Assembly, Files},
-        client::{ClientLayer, LayeredClient},
+        client::{Client, LayeredClient},
         config_source::{is_application_file, is_yaml},
-        document::{Document, Gap, GapKind, Syntax},
+        document::{Gap, GapKind, Syntax},
         evidence::Weakening,
         layout::{MAIN_RESOURCES, is_properties},
     },
@@ -53,10 +52,10 @@ impl Assembler for BareKeys {
             FileUse::Both if is_yaml(root) => gap_for_served_weak_key(&file, root, loading, files)
                 .or_else(|| Some(gap_of_kind(GapKind::UNCLAIMED_SETTING))),
             FileUse::Both => {
-                let mut layer = ClientLayer::of(&file);
+                let mut layer = file.to_layer();
                 layer.settings.retain(|setting| !is_framework_key(&setting.key));
 
-                let mut client = LayeredClient::of_files(&file, vec![layer]);
+                let mut client = LayeredClient::of_files(file.document(), vec![layer]);
                 client.role = role;
                 return Assembly { clients: vec![client], ..Assembly::default() };
             }
@@ -68,11 +67,11 @@ impl Assembler for BareKeys {
 /// Whether a framework reads a properties file that also has bare keys which no placeholder reads. If the user states
 /// that the file is a plain client's, these keys form that client.
 pub(crate) fn has_keys_beside_framework(path: &Path, files: &Files) -> bool {
-    let Ok(file) = files.document(path) else { return false };
+    let Ok(file) = files.parsed(path) else { return false };
     let Some(loaders) = Loaders::of(path, files) else { return false };
 
     let is_read = |key: &str| loaders.have_placeholder(key, files);
-    let mut keys = possible_client_keys(&file, Loading::Seen(&is_read));
+    let mut keys = possible_client_keys(file.whole(), Loading::Seen(&is_read));
 
     // A module's own file also has the application's settings, such as the `client.id` of a login.
     let is_in_module = path.parent().is_some_and(|directory| directory.ends_with(MAIN_RESOURCES));
@@ -83,7 +82,7 @@ pub(crate) fn has_keys_beside_framework(path: &Path, files: &Files) -> bool {
 }
 
 /// Returns the file at `path`, if it may be both a plain client's and a framework's.
-fn mixed_file(path: &Path, files: &Files) -> Option<Arc<Document>> {
+fn mixed_file(path: &Path, files: &Files) -> Option<Client> {
     if let Some(file) = file_with_both_kinds_of_keys(path, files) {
         return Some(file);
     }
@@ -93,7 +92,11 @@ fn mixed_file(path: &Path, files: &Files) -> Option<Arc<Document>> {
     if !mentions_spring || files.project().given_role(path).is_none() {
         return None;
     }
-    files.document(path).ok().filter(|file| file.syntax() == Syntax::Properties)
+    files
+        .parsed(path)
+        .ok()
+        .map(|file| file.whole().clone())
+        .filter(|file| file.syntax() == Syntax::Properties)
 }
 
 fn gap_of_kind(kind: GapKind) -> Gap {
@@ -103,7 +106,7 @@ fn gap_of_kind(kind: GapKind) -> Gap {
 
 /// Returns a gap that fails a requirement, if a served file has a bare key with a weak value. Within a module, the text
 /// search already offers such a line to the module's clients.
-fn gap_for_served_weak_key(file: &Document, path: &Path, loading: Loading<'_>, files: &Files) -> Option<Gap> {
+fn gap_for_served_weak_key(file: &Client, path: &Path, loading: Loading<'_>, files: &Files) -> Option<Gap> {
     config_repository_of(path, files)?;
     // The reader of YAML already takes a map with an address for a client.
     if is_yaml(path) && file.last(key::BOOTSTRAP_SERVERS.name()).is_some() {

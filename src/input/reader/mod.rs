@@ -26,37 +26,36 @@ pub(crate) use crate::input::layout::is_properties;
 pub(crate) use crate::input::layout::{STDIN, can_configure_client, is_candidate, is_source_code};
 use crate::{
     base::source::Source,
-    input::application::{bind_applications, bind_env_file, has_application_file_name},
-    input::client::attach,
-    input::container::{Neighbours, NoNeighbours},
-    input::document::Document,
-    input::env,
-    input::json,
-    input::yaml,
+    input::{
+        application::{bind_applications, bind_env_file, has_application_file_name},
+        client::{ParsedFile, attach},
+        container::{Neighbours, NoNeighbours},
+        env, json, yaml,
+    },
 };
 pub(crate) use deployment::project_modules;
 
 /// Parses a file and assembles its clients. Accepts any bytes and runs in linear time.
 #[must_use]
-pub fn read(source: Source) -> Document {
+pub fn read(source: Source) -> ParsedFile {
     assemble_in_memory(source, &[], parse)
 }
 
 /// Reads the new text of a file, together with the other files that its clients were assembled from.
-pub(crate) fn reread(old: &Document, source: Source) -> Document {
+pub(crate) fn reread(old: &ParsedFile, source: Source) -> ParsedFile {
     let neighbours = old.source_map().into_iter().flat_map(|map| map.sources().skip(1).cloned());
     assemble_in_memory(source, &neighbours.collect::<Vec<_>>(), parse)
 }
 
 /// Reads a file without running the assemblers.
-pub(crate) fn parse(source: Source) -> Document {
+pub(crate) fn parse(source: Source) -> ParsedFile {
     parse_with_neighbours(source, &NoNeighbours, None)
 }
 
 /// Reads a file whose settings override those of the `base_files`, which are listed from lowest to highest
 /// precedence.
 #[must_use]
-pub fn read_layered(source: Source, base_files: &[Arc<Document>]) -> Document {
+pub fn read_layered(source: Source, base_files: &[Arc<ParsedFile>]) -> ParsedFile {
     assemble_in_memory(
         source,
         &base_files.iter().map(|file| file.source().clone()).collect::<Vec<_>>(),
@@ -70,14 +69,14 @@ pub(crate) fn parse_with_neighbours(
     source: Source,
     neighbours: &dyn Neighbours,
     image: Option<&str>,
-) -> Document {
+) -> ParsedFile {
     #[cfg(test)]
     tests::READ.with_borrow_mut(|read| read.push(source.name().to_owned()));
     let extension = source.file_name().rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
     let is = |name: &str| extension.as_deref() == Some(name);
     let source = source.decode_utf16();
     if let Some(document) = encoding::read_if_nul_bytes(&source) {
-        return document;
+        return document.into();
     }
 
     if is("json") || (!is("ipynb") && json::looks_like_json(source.bytes())) {
@@ -98,9 +97,9 @@ pub(crate) fn parse_with_neighbours(
         return bind_env_file(env::read(&source, image));
     }
     if let Some(document) = unsupported::read(&source) {
-        return document;
+        return document.into();
     }
-    read_properties(&source)
+    read_properties(&source).into()
 }
 
 /// Whether the source consists of `NAME=value` lines, at least one of which contains `_`.
@@ -126,6 +125,9 @@ pub(crate) mod tests {
         let text = "\u{feff}spring:\n  kafka:\n    client-id: a\n";
         let bytes = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
         let document = super::read(crate::base::source::Source::new("application.yml", bytes));
-        assert_eq!(document.entries().next().map(|entry| (entry.line, entry.marked_value())), Some((3, "a")));
+        assert_eq!(
+            document.document().entries().next().map(|entry| (entry.line, entry.marked_value())),
+            Some((3, "a"))
+        );
     }
 }

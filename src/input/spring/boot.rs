@@ -15,13 +15,13 @@ use crate::{
     },
     input::{
         client::{
-            Caveat, Correction, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
+            Caveat, Correction, Host, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
         },
         config_source::{
             ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults,
             is_for_other_role, known_text, relaxed_name,
         },
-        document::{Because, ClientKind, FrameworkDefault, Host},
+        document::{Because, ClientKind, FrameworkDefault},
     },
     kafka::prefix::PrefixKind,
 };

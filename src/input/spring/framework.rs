@@ -20,14 +20,17 @@ use super::{
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     base::rule_id,
-    input::client::{
-        Caveat, FrameworkCommits, LayerSetting, MANUAL_ACK_MODES, OffsetLink, OffsetRoute, OtherReader,
+    input::{
+        client::{
+            Caveat, FrameworkCommits, Host, LayerSetting, MANUAL_ACK_MODES, OffsetLink, OffsetRoute,
+            OtherReader,
+        },
+        config_source::{
+            AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition,
+            Versions, audit, is_for_other_role, relaxed_name,
+        },
+        document::ClientKind,
     },
-    input::config_source::{
-        AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
-        audit, is_for_other_role, relaxed_name,
-    },
-    input::document::{ClientKind, Host},
 };
 
 /// Spring Boot with spring-kafka and Spring Cloud Stream.

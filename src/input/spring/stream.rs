@@ -16,11 +16,11 @@ use crate::{
         version::{VersionSet, releases},
     },
     input::{
-        client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
+        client::{Caveat, Host, LayerOrigin, LayerSetting, LayerValue, Problem},
         config_source::{
             ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
         },
-        document::{Because, ClientKind, FrameworkDefault, Host},
+        document::{Because, ClientKind, FrameworkDefault},
     },
     kafka::{DeliveryGuarantee, java_trim},
 };

@@ -11,9 +11,11 @@ use super::{
 };
 use crate::{
     base::version::{VersionSet, releases},
-    input::client::LayerSetting,
-    input::config_source::{ClientDraft, is_for_other_role, known_text},
-    input::document::{ClientKind, Host},
+    input::{
+        client::{Host, LayerSetting},
+        config_source::{ClientDraft, is_for_other_role, known_text},
+        document::ClientKind,
+    },
     kafka::{DeliveryUse, KeyId},
 };
 

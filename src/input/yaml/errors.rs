@@ -53,7 +53,7 @@ mod tests {
         ] {
             let text = format!("bootstrap.servers: b:9092\n{text}\n");
             let document = read_yaml(&text);
-            let problems = document.problems(&|_| false);
+            let problems = document.document().problems(&|_| false);
             let because = problems.iter().find_map(|problem| match &problem.kind {
                 SyntaxKind::Broken { because } => Some(because.as_str()),
                 _ => None,

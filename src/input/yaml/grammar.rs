@@ -48,7 +48,7 @@ impl Grammar for Yaml {
         if let Some(text) = self.embedded_at(entry.key_span) {
             return text.edit_entry(entry, |inner| inner.with_value(value));
         }
-        let source = entry.document().source();
+        let source = entry.source();
         // The quotes in `"NAME=value"` enclose both the name and the value.
         let is_assigned = source.bytes().get(entry.key_span.end..entry.value_span.start) == Some(b"=");
         let text = match enclosing_quote(source, if is_assigned { entry.span() } else { entry.value_span }) {
@@ -72,7 +72,7 @@ impl Grammar for Yaml {
         if let Some(text) = self.embedded_at(entry.key_span) {
             return text.edit_entry(entry, |inner| inner.with_key(key));
         }
-        let is_as_written = entry.document().source().text(entry.key_span) == entry.key;
+        let is_as_written = entry.source().text(entry.key_span) == entry.key;
         (is_as_written && is_plain(key)).then(|| Change { span: entry.key_span, text: key.to_owned() })
     }
 
@@ -82,7 +82,7 @@ impl Grammar for Yaml {
         }
         let (line, indent) = exclusive_lines(entry)?;
         // Removing a map's only entry would turn the map into null.
-        let source = entry.document().source();
+        let source = entry.source();
         let is_sibling = |other: usize| {
             let text = source.line_span(other).map(|span| source.text(span));
             text.is_some_and(|text| {

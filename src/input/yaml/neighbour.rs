@@ -32,7 +32,7 @@ impl Neighbour {
     /// Determines the position and style of an entry. Returns `None` if it shares its lines with other
     /// content or its style is unsupported.
     pub(super) fn of(entry: Entry<'_>) -> Option<Self> {
-        let source = entry.document().source();
+        let source = entry.source();
         let name = source.text(entry.key_span);
         if name != entry.raw_key() && name != entry.key {
             return None;
@@ -88,7 +88,7 @@ impl Neighbour {
 
 /// Whether the last numeric value at or before `entry` is unquoted.
 fn has_plain_numbers(entry: Entry<'_>) -> bool {
-    let source = entry.document().source();
+    let source = entry.source();
     let is_number = |other: &Entry<'_>| is_digits(&source.text(other.value_span));
     let last = entry.document().entries().rfind(|other| other.line <= entry.line && is_number(other));
     last.is_some_and(|number| enclosing_quote(source, number.value_span).is_none())
@@ -107,7 +107,7 @@ fn is_value_on_next_line(between: &str, indent: &str) -> bool {
 /// Returns the span of an entry's lines and its indentation, or `None` if it shares those lines with other
 /// content.
 pub(super) fn exclusive_lines(entry: Entry<'_>) -> Option<(Span, String)> {
-    let source = entry.document().source();
+    let source = entry.source();
     let first = source.line_span(entry.line)?;
     let last = source.line_span(entry.last_line)?;
     let before = source.text(Span::new(first.start, entry.key_span.start)).into_owned();

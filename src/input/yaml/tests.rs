@@ -1,19 +1,22 @@
 use super::read_standalone;
 use crate::{
     base::source::Source,
-    input::container::NoNeighbours,
-    input::document::{Change, Document, NewEntry, Syntax, SyntaxKind},
+    input::{
+        client::{Client, ParsedFile},
+        container::NoNeighbours,
+        document::{Change, NewEntry, Syntax, SyntaxKind},
+    },
 };
 
-pub(super) fn read_yaml(text: impl AsRef<[u8]>) -> Document {
-    read_standalone(&Source::new("a.yaml", text.as_ref().to_vec()), &NoNeighbours).to_document()
+pub(super) fn read_yaml(text: impl AsRef<[u8]>) -> ParsedFile {
+    read_standalone(&Source::new("a.yaml", text.as_ref().to_vec()), &NoNeighbours).to_file()
 }
 
-fn pairs(document: &Document) -> Vec<(&str, &str)> {
+fn pairs(document: &Client) -> Vec<(&str, &str)> {
     document.entries().map(|entry| (entry.key, entry.marked_value())).collect()
 }
 
-fn syntax_error(document: &Document) -> Option<(String, String)> {
+fn syntax_error(document: &Client) -> Option<(String, String)> {
     document.problems(&|_| false).into_iter().find_map(|problem| match problem.kind {
         SyntaxKind::Broken { because } => {
             Some((document.source().position(problem.span.start).to_string(), because))
@@ -74,7 +77,7 @@ fn quoted_properties_are_located_across_escapes() {
     let text = |span| document.source().text(span).into_owned();
     let [acks, id] = [0, 1].map(|index| client.entry(index));
     assert_eq!((text(acks.span()), text(id.value_part(1..2))), ("\\u0061cks=5".into(), "b".into()));
-    assert_eq!(document.comments().map(|comment| text(comment.span)).collect::<Vec<_>>(), ["# é"]);
+    assert_eq!(document.document().comments().map(|comment| text(comment.span)).collect::<Vec<_>>(), ["# é"]);
     assert!(acks.with_value("1").is_none() && client.with_entry(None, NewEntry::new("a", "b")).is_none());
 }
 
@@ -102,8 +105,8 @@ fn edits_to_embedded_properties_are_indented() {
     let without = |index: usize| apply_changes(MAP, vec![consumer.entry(index).removal_edit().unwrap()]);
     assert_eq!(without(0), MAP.replace("      group.id=a\n", ""));
     assert_eq!(without(2), MAP.replace("      max.poll.records=5   # five\n", ""));
-    let added = |document: &Document, after| {
-        apply_changes(MAP, vec![document.with_entry(after, NewEntry::new("a", "b")).unwrap()])
+    let added = |client: &Client, after| {
+        apply_changes(MAP, vec![client.with_entry(after, NewEntry::new("a", "b")).unwrap()])
     };
     assert_eq!(added(consumer, None), MAP.replace("# five\n", "# five\n      a=b\n"));
     assert_eq!(
@@ -113,7 +116,10 @@ fn edits_to_embedded_properties_are_indented() {
     assert_eq!(added(producer, None), MAP.replace("    acks=1\n", "    acks=1\n    a=b\n"));
     let value = apply_changes(MAP, vec![producer.entry(0).with_value("all").unwrap()]);
     assert_eq!(value, MAP.replace("acks=1", "acks=all"));
-    let comment = apply_changes(MAP, vec![document.with_comment(document.entry_on(9), "x").unwrap()]);
+    let comment = apply_changes(
+        MAP,
+        vec![document.document().with_comment(document.document().entry_on(9), "x").unwrap()],
+    );
     assert_eq!(comment, MAP.replace("      group.id", "      # x\n      group.id"));
 }
 
@@ -179,7 +185,7 @@ items:
         syntax_error(&document.parts()[0]),
         Some(("10:27".into(), "the alias refers to an undefined anchor".into()))
     );
-    assert_eq!(document.entries().filter(|entry| entry.key == "a").count(), 1);
+    assert_eq!(document.document().entries().filter(|entry| entry.key == "a").count(), 1);
 }
 
 #[test]
@@ -187,8 +193,11 @@ fn syntax_error_keeps_later_documents_and_skipped_lines() {
     let document = read_yaml("a: kafka\nb: x: y\npassword: hunter2\n---\nkind: ConfigMap\ndata:\n  a: b\n");
     assert_eq!(document.parts().iter().map(pairs).collect::<Vec<_>>(), [[("a", "b")]]);
     assert_eq!(syntax_error(&document.parts()[0]).map(|(at, _)| at), Some("2:5".into()));
-    let comments: Vec<_> =
-        document.comments().map(|comment| document.source().text(comment.span).into_owned()).collect();
+    let comments: Vec<_> = document
+        .document()
+        .comments()
+        .map(|comment| document.source().text(comment.span).into_owned())
+        .collect();
     assert!(comments.contains(&"password: hunter2".into()), "{comments:?}");
 }
 
@@ -197,7 +206,7 @@ fn alias_bombs_and_huge_inputs_terminate() {
     let bomb = |line: fn(usize) -> String| {
         read_yaml(format!("a0: &a0 [kafka]\n{}", (1..20_000).map(line).collect::<String>()))
     };
-    assert_eq!(bomb(|n| format!("a{n}: &a{n} [*a{0}, *a{0}]\n", n - 1)).entries().len(), 1);
+    assert_eq!(bomb(|n| format!("a{n}: &a{n} [*a{0}, *a{0}]\n", n - 1)).document().entries().len(), 1);
     assert_eq!(bomb(|n| format!("a{n}: &a{n}\n  <<: [*a{0}, *a{0}]\n  k{n}: 1\n", n - 1)).parts().len(), 0);
     assert_eq!(read_yaml(format!("kafka: {}", "[".repeat(1 << 20))).syntax(), Syntax::Data);
     assert_eq!(read_yaml(format!("kafka: [{}", "1,".repeat(1 << 20))).syntax(), Syntax::Data);
@@ -212,9 +221,13 @@ fn alias_bombs_and_huge_inputs_terminate() {
 fn templates_and_unrelated_files_are_skipped() {
     for text in ["{{- if .Values.kafka }}\na: 1\n{{- end }}\n", "a: 1\n  {% if kafka %}\n", "a: b\n", ""] {
         let document = read_yaml(text);
-        assert_eq!((document.entries().len(), document.problems(&|_| false).len()), (0, 0), "{text}");
+        assert_eq!(
+            (document.document().entries().len(), document.document().problems(&|_| false).len()),
+            (0, 0),
+            "{text}"
+        );
     }
-    assert_eq!(pairs(&read_yaml("kafka: \"{{ x }}\"\n")), [("kafka", "{{ x }}")]);
+    assert_eq!(pairs(read_yaml("kafka: \"{{ x }}\"\n").whole()), [("kafka", "{{ x }}")]);
 }
 
 #[test]
@@ -249,14 +262,14 @@ fn reads_properties_from_quoted_and_folded_scalars() {
 #[test]
 fn maven_placeholders_parse_as_strings() {
     let document = read_yaml("spring.kafka:\n  version: @project.version@\n  client-id: [@a.b@, 'x: @c@']\n");
-    assert_eq!(syntax_error(&document), None);
-    let values: Vec<&str> = document.entries().map(|entry| entry.marked_value()).collect();
+    assert_eq!(syntax_error(document.whole()), None);
+    let values: Vec<&str> = document.document().entries().map(|entry| entry.marked_value()).collect();
     assert_eq!(values, ["@project.version@", "@a.b@", "x: @c@"]);
 }
 
 #[test]
 fn invalid_utf8_is_a_syntax_error() {
     let document = read_yaml(b"kafka: gr\xfcn\nacks: 1\n");
-    assert_eq!(syntax_error(&document), Some(("1:10".into(), "byte FC is not valid UTF-8".into())));
-    assert_eq!(document.entries().map(|entry| entry.key).collect::<Vec<_>>(), ["kafka", "acks"]);
+    assert_eq!(syntax_error(document.whole()), Some(("1:10".into(), "byte FC is not valid UTF-8".into())));
+    assert_eq!(document.document().entries().map(|entry| entry.key).collect::<Vec<_>>(), ["kafka", "acks"]);
 }

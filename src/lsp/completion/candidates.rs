@@ -38,8 +38,7 @@ pub(super) fn find(
     file_name: &str,
 ) -> Option<Vec<KeyCandidate>> {
     let mut clients = DocumentClients::load_without_code(document, &cursor.text_with_keys(&[]))?;
-    let source_kinds: Vec<_> =
-        clients.configs().map(|(config, _)| config.document.source_kind(None)).collect();
+    let source_kinds: Vec<_> = clients.configs().map(|(config, _)| config.document.source_kind()).collect();
     let typed = format!("{}{}", cursor.parents, cursor.key);
     let is_application = application::has_application_file_name(file_name);
 
@@ -165,7 +164,7 @@ fn make_candidate(
     info: KeyInfo,
 ) -> Option<KeyCandidate> {
     // SmallRye quotes a YAML key that contains dots, so the client does not recognise it.
-    let must_nest = cursor.is_in_map && config.document.source_kind(None) == Some("quarkus");
+    let must_nest = cursor.is_in_map && config.document.source_kind() == Some("quarkus");
     let flat_length = if must_nest { 0 } else { key.len() };
     (!must_nest || cursor.prefix().is_empty()).then_some(KeyCandidate {
         name,

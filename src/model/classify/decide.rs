@@ -11,7 +11,10 @@ use super::{
     verdict::{InferredKind, format_reason},
 };
 use crate::{
-    input::document::{ClientKind, Document, Entry, Syntax, SyntaxKind},
+    input::{
+        client::{Client, ClientEntry},
+        document::{ClientKind, Syntax, SyntaxKind},
+    },
     kafka::{ClientType, Role},
 };
 
@@ -22,7 +25,7 @@ const INHERITED: [KeyMark; 2] = [KeyMark::LibrdkafkaOrScalaProducer, KeyMark::Li
 /// The Java package of RocketMQ Connect, which uses Kafka Connect's keys with different semantics.
 const ROCKETMQ_CONNECT: &str = "org.apache.rocketmq.connect.";
 
-pub(super) fn infer_kind(document: &Document, tally: &Tally<'_>) -> InferredKind {
+pub(super) fn infer_kind(document: &Client, tally: &Tally<'_>) -> InferredKind {
     let name = FileName::of(document.file_name());
     let is_kafka = has_client_keys(document, tally, &name);
     if document
@@ -85,13 +88,13 @@ pub(super) fn infer_kind(document: &Document, tally: &Tally<'_>) -> InferredKind
 
 /// Detects HOCON, which also has dotted keys. It quotes strings but not numbers or booleans, and uses
 /// `${?NAME}` for optional environment overrides.
-fn detect_hocon(document: &Document, tally: &Tally<'_>) -> Option<InferredKind> {
+fn detect_hocon(document: &Client, tally: &Tally<'_>) -> Option<InferredKind> {
     let kind = Kind::Dialect(Dialect::Hocon);
     if let Some(entry) = document.entries().find(|entry| entry.marked_value().trim_start().starts_with("${?"))
     {
         return Some((kind, format!("line {} has an optional environment substitution", entry.line)));
     }
-    let is_text = |entry: &Entry<'_>| {
+    let is_text = |entry: &ClientEntry<'_>| {
         let value = entry.marked_value().trim();
         !matches!(value, "true" | "false") && value.parse::<f64>().is_err()
     };
@@ -109,7 +112,7 @@ pub(super) fn infer_prefixed_kind(tally: &Tally<'_>, name: &FileName) -> Inferre
 }
 
 /// Classifies a section of a file whose component (`reader`) is already known from its location.
-fn infer_from_client_kind(document: &Document, tally: &Tally<'_>, reader: ClientKind) -> InferredKind {
+fn infer_from_client_kind(document: &Client, tally: &Tally<'_>, reader: ClientKind) -> InferredKind {
     let role = Kind::Role;
     let (kind, component) = match reader {
         ClientKind::Admin => (role(Role::Admin), "an admin client"),
@@ -129,7 +132,7 @@ fn infer_from_client_kind(document: &Document, tally: &Tally<'_>, reader: Client
         return (kind, format_reason(tally, &[KeyMark::Connector], "is a connector setting"));
     }
     let line = document.entries().next().map_or(1, |entry| entry.line);
-    let because = match document.source_kind(None) {
+    let because = match document.source_kind() {
         Some("quarkus") => format!("the settings from line {line} configure {component} in Quarkus"),
         Some("spring") => format!("the settings from line {line} configure {component} in Spring"),
         _ => format!("the settings from line {line} configure {component}"),
@@ -138,7 +141,7 @@ fn infer_from_client_kind(document: &Document, tally: &Tally<'_>, reader: Client
 }
 
 /// Whether any key confirms that the `CONNECT` environment variables configure a Connect worker.
-fn is_worker(document: &Document, tally: &Tally<'_>) -> bool {
+fn is_worker(document: &Client, tally: &Tally<'_>) -> bool {
     let marks = [
         KeyMark::Distinctive,
         KeyMark::ConnectWorker,
@@ -153,10 +156,11 @@ fn is_worker(document: &Document, tally: &Tally<'_>) -> bool {
 }
 
 /// Classifies a Spring YAML file. Most have no Kafka settings, or only configure Kafka's logging.
-fn classify_spring_yaml(document: &Document) -> InferredKind {
+fn classify_spring_yaml(document: &Client) -> InferredKind {
     let is_monitoring = |key: &str| ["logging.", "management."].iter().any(|other| key.starts_with(other));
-    let mentions_kafka =
-        |entry: &Entry<'_>| entry.key.to_ascii_lowercase().contains("kafka") && !is_monitoring(entry.key);
+    let mentions_kafka = |entry: &ClientEntry<'_>| {
+        entry.key.to_ascii_lowercase().contains("kafka") && !is_monitoring(entry.key)
+    };
     match document.entries().find(mentions_kafka) {
         Some(entry) => (
             Kind::Dialect(Dialect::Spring),
@@ -168,7 +172,7 @@ fn classify_spring_yaml(document: &Document) -> InferredKind {
 
 /// Classifies a JSON or YAML file in which no client was found, so the program that reads it is unknown.
 fn classify_json_or_yaml(
-    document: &Document,
+    document: &Client,
     tally: &Tally<'_>,
     name: &FileName,
     is_kafka: bool,
@@ -193,7 +197,8 @@ fn classify_json_or_yaml(
         return (Kind::Dialect(Dialect::OtherSyntax), because);
     }
 
-    let is_variable = |entry: &Entry<'_>| is_kafka_env_var(entry.key.rsplit('.').next().unwrap_or_default());
+    let is_variable =
+        |entry: &ClientEntry<'_>| is_kafka_env_var(entry.key.rsplit('.').next().unwrap_or_default());
     match document.entries().find(is_variable) {
         Some(entry) => (
             Kind::Dialect(Dialect::Environment),
@@ -207,19 +212,19 @@ fn classify_json_or_yaml(
 }
 
 /// Whether the file mentions bootstrap servers but has a syntax error, which may hide a client.
-fn may_have_unparsed_client(document: &Document) -> bool {
+fn may_have_unparsed_client(document: &Client) -> bool {
     let contains = |name: &str| memchr::memmem::find(document.source().bytes(), name.as_bytes()).is_some();
     (contains("bootstrap.servers") || contains("BOOTSTRAP_SERVERS")) && syntax_error(document).is_some()
 }
 
 /// Whether the file is the output of `--write-baseline`, regardless of its name.
-fn is_baseline(document: &Document) -> bool {
+fn is_baseline(document: &Client) -> bool {
     let leading_keys = ["version", "findings.path", "findings.rule", "findings.role"];
     document.syntax() == Syntax::Json && document.entries().map(|entry| entry.key).take(4).eq(leading_keys)
 }
 
 /// Returns the line and message of the syntax error in a JSON or YAML file, if any.
-fn syntax_error(document: &Document) -> Option<(usize, String)> {
+fn syntax_error(document: &Client) -> Option<(usize, String)> {
     let problems = match document.syntax() {
         Syntax::Json | Syntax::Yaml => document.problems(&|_| false),
         _ => Vec::new(),
@@ -232,7 +237,7 @@ fn syntax_error(document: &Document) -> Option<(usize, String)> {
 
 /// Whether the file's unprefixed keys belong to a Kafka client. A key that other software also uses counts
 /// only if the file name or the other keys support it.
-fn has_client_keys(document: &Document, tally: &Tally<'_>, name: &FileName) -> bool {
+fn has_client_keys(document: &Client, tally: &Tally<'_>, name: &FileName) -> bool {
     let common = tally.count(KeyMark::Common);
     let has_supported_key = || common > 0 && (name.suggests_kafka() || !tally.has(KeyMark::Unknown));
     let has_mostly_common_keys = || common > 1 && common as usize * 3 > document.entries().len() * 2;
@@ -440,9 +445,9 @@ fn detect_prefixed_keys(tally: &Tally<'_>) -> Option<InferredKind> {
 }
 
 /// Detects a file whose only Kafka key is a misspelling of `bootstrap.servers`.
-fn detect_misspelled_bootstrap(document: &Document) -> Option<InferredKind> {
+fn detect_misspelled_bootstrap(document: &Client) -> Option<InferredKind> {
     const NAME: &str = "bootstrap.servers";
-    let close = |entry: &Entry<'_>| {
+    let close = |entry: &ClientEntry<'_>| {
         (NAME.len() - 2..=NAME.len() + 2).contains(&entry.key.len())
             && entry.key.contains('.')
             && strsim::levenshtein(entry.key, NAME) <= 2
@@ -451,7 +456,7 @@ fn detect_misspelled_bootstrap(document: &Document) -> Option<InferredKind> {
     Some((Kind::Client, format!("a key on line {} resembles {NAME}", entry.line)))
 }
 
-fn not_kafka_reason(document: &Document) -> String {
+fn not_kafka_reason(document: &Client) -> String {
     if let Some((line, because)) = syntax_error(document) {
         return format!("no Kafka settings before the syntax error on line {line}: {because}");
     }

@@ -13,18 +13,14 @@ use super::{
     view::belongs_to_other_client,
 };
 use crate::{
-    input::{
-        client::{
-            ClientLayer, LayeredClient, OtherReader, OwnNames, PrefixedInsertion, flatten_alone,
-            split_own_name,
-        },
-        document::Document,
+    input::client::{
+        Client, ClientLayer, LayeredClient, OtherReader, OwnNames, flatten_alone, split_own_name,
     },
     kafka::{KeyId, Role},
 };
 
 /// Returns the role that a client's own keys or its name show. They are known to be Kafka's, so one key is enough.
-pub(crate) fn role_of_own_lines(document: &Document) -> Option<Role> {
+pub(crate) fn role_of_own_lines(document: &Client) -> Option<Role> {
     let mut tally = Tally::of(document);
     if let Some(role) = infer_kind(document, &tally).0.role() {
         return Some(role);
@@ -40,14 +36,14 @@ pub(crate) fn role_of_own_lines(document: &Document) -> Option<Role> {
 }
 
 /// Returns the role that all prefixes name, as `kafka.consumer.` does.
-fn role_of_prefixes(document: &Document) -> Option<Role> {
+fn role_of_prefixes(document: &Client) -> Option<Role> {
     let mut named = prefixed_names(document).map(|(_, prefix, _)| FileName::of(prefix).client());
     let first = named.next()?.filter(|first| named.all(|other| other == Some(*first)))?;
     [Role::Producer, Role::Consumer].into_iter().find(|role| role.client() == Some(first))
 }
 
 /// Whether a client's own lines may tune the inner clients of a framework that its shared files configure.
-pub(crate) fn may_tune_framework(document: &Document) -> bool {
+pub(crate) fn may_tune_framework(document: &Client) -> bool {
     let name = FileName::of(document.file_name());
     let prefixes = ["producer.", "consumer.", "main.consumer."];
     if name.client().is_some() {
@@ -76,9 +72,9 @@ pub(crate) fn read_for_role(layer: &mut ClientLayer, role: Option<Role>) {
 }
 
 /// Returns a client for each of the `lists` of prefixes whose last prefix has a key in `file`.
-pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec<LayeredClient> {
+pub(crate) fn clients_of_prefixes(file: &Client, lists: &[Vec<String>]) -> Vec<LayeredClient> {
     let respelled = with_dotted_keys(file, Kind::Client);
-    let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
+    let document = respelled.as_ref().unwrap_or(file);
 
     // An entry belongs to its longest prefix. The empty prefix gets no client key that has another prefix.
     let prefixed: HashSet<_> = prefixed_names(document).map(|(entry, ..)| entry.index).collect();
@@ -116,7 +112,7 @@ pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec
             .all(|setting| setting.location().is_some_and(|at| at.raw_key.ends_with(&setting.key)));
         client.has_translated_names = !is_verbatim || has_mostly_other_spellings(&client);
         client.insertion = Some(if is_verbatim {
-            Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: prefix.clone() })
+            file.insertion_under(prefix.clone())
         } else {
             Arc::new(OwnNames::of(client.settings(), prefix.clone()))
         });

@@ -23,10 +23,13 @@ mod view;
 use self::{file_name::FileName, tally::Tally, verdict::InferredKind};
 use crate::{
     base::version::Family,
-    input::application::is_framework_key,
-    input::config_source::is_application_file,
-    input::document::{ClientKind, Document},
-    input::layout::is_source_code,
+    input::{
+        application::is_framework_key,
+        client::{Client, ParsedFile},
+        config_source::is_application_file,
+        document::ClientKind,
+        layout::is_source_code,
+    },
     kafka::Role,
 };
 
@@ -104,31 +107,37 @@ impl Classification {
         roles
     }
 
-    /// Pairs each part of the document with its classification, or yields the document itself if it has no
-    /// parts.
-    pub fn zip_parts<'a, 'd: 'a>(
+    /// Pairs each client of the file with its classification.
+    pub fn zip_clients<'a, 'f: 'a>(
         &'a self,
-        document: &'d Document,
-    ) -> impl Iterator<Item = (&'d Document, &'a Self)> {
-        let whole = document.parts().is_empty().then_some((document, self));
-        document.parts().iter().zip(&self.parts).chain(whole)
+        file: &'f ParsedFile,
+    ) -> impl Iterator<Item = (&'f Client, &'a Self)> {
+        let whole = file.parts().is_empty().then_some((file.whole(), self));
+        file.parts().iter().zip(&self.parts).chain(whole)
     }
 }
 
 /// Classifies a file by its contents.
 #[must_use]
-pub fn classify(document: &Document) -> Classification {
+pub fn classify(file: &ParsedFile) -> Classification {
+    if file.parts().is_empty() {
+        return classify_client(file.whole());
+    }
+    let parts = Classification::from_parts(file.parts().iter().map(classify_client).collect());
+    if parts.kind == Kind::NotKafka { infer_from_keys(file.whole()) } else { parts }
+}
+
+/// Classifies one client.
+pub(crate) fn classify_client(document: &Client) -> Classification {
     if let Some(classification) = classify_assembled_client(document) {
         return classification;
     }
     if let Some(role) = document.declared().and_then(|client| client.role) {
-        return classify_as(document, role, "its own files show this role");
+        return classify_client_as(document, role, "its own files show this role");
     }
 
-    if let Some(decoded) = document.decoded_as_utf16()
-        && document.parts().is_empty()
-    {
-        let intended = classify(decoded);
+    if let Some(decoded) = document.decoded_as_utf16() {
+        let intended = classify_client(&decoded);
         // A client that loads the UTF-16 file recognises none of its keys.
         let views = intended.views.into_iter().map(|view| View { seen: Vec::new(), ..view }).collect();
         return Classification {
@@ -138,11 +147,10 @@ pub fn classify(document: &Document) -> Classification {
         };
     }
 
-    let parts = Classification::from_parts(document.parts().iter().map(classify).collect());
-    if parts.kind != Kind::NotKafka {
-        return parts;
-    }
+    infer_from_keys(document)
+}
 
+fn infer_from_keys(document: &Client) -> Classification {
     let tally = Tally::of(document);
     let name = FileName::of(document.file_name());
     let verdict = decide::infer_kind(document, &tally);
@@ -159,12 +167,12 @@ pub fn classify(document: &Document) -> Classification {
 }
 
 /// Counts the keys of librdkafka that neither the Java client nor the old Scala clients have.
-pub(crate) fn count_librdkafka_keys(document: &Document) -> u32 {
+pub(crate) fn count_librdkafka_keys(document: &Client) -> u32 {
     Tally::of(document).count(mark::KeyMark::Librdkafka)
 }
 
 /// Classifies a file with librdkafka's keys as the configuration of a Java client.
-pub(crate) fn classify_as_java_client(document: &Document) -> Classification {
+pub(crate) fn classify_as_java_client(document: &Client) -> Classification {
     let tally = Tally::of(document);
     let name = FileName::of(document.file_name());
     inferred_classification(document, &tally, &name, clients::infer_client(&tally, &name))
@@ -172,20 +180,20 @@ pub(crate) fn classify_as_java_client(document: &Document) -> Classification {
 
 /// Whether nothing but `enable.auto.commit` suggests that a file has a consumer.
 #[cfg(feature = "tree-sitter")]
-pub(crate) fn has_only_auto_commit(document: &Document) -> bool {
+pub(crate) fn has_only_auto_commit(document: &Client) -> bool {
     clients::has_only_auto_commit(&Tally::of(document))
 }
 
 /// Classifies a client whose role was determined by the input reader. The client receives every entry
 /// unchanged.
-fn classify_assembled_client(document: &Document) -> Option<Classification> {
-    let client = document.client()?;
+fn classify_assembled_client(document: &Client) -> Option<Classification> {
+    let client = document.layered()?;
     if document.family() != Family::Java && client.site.is_none() {
         return Some(classify_non_java_client(document, client.role));
     }
 
     let role = client.role?;
-    let because = match (client.site, document.source_kind(None)) {
+    let because = match (client.site, document.source_kind()) {
         (Some(site), _) => format!("line {} creates the {role}", client.file.line_at(site.start)),
         (None, Some(source_kind)) => format!("the {source_kind} configuration defines the {role}"),
         (None, None) => format!("the file defines the {role}"),
@@ -204,7 +212,7 @@ fn classify_assembled_client(document: &Document) -> Option<Classification> {
 }
 
 /// Classifies a non-Java client. These accept the keys of either role, so every view contains all entries.
-fn classify_non_java_client(document: &Document, role: Option<Role>) -> Classification {
+fn classify_non_java_client(document: &Client, role: Option<Role>) -> Classification {
     let seen: Vec<VisibleEntry> =
         (0..document.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
     let roles = role
@@ -220,7 +228,7 @@ fn classify_non_java_client(document: &Document, role: Option<Role>) -> Classifi
 }
 
 fn inferred_classification(
-    document: &Document,
+    document: &Client,
     tally: &Tally<'_>,
     name: &FileName,
     (kind, mut because): InferredKind,
@@ -244,26 +252,35 @@ fn inferred_classification(
 ///
 /// A client keeps its own role if code or a framework defines it, or if it is one of several in the file.
 #[must_use]
-pub fn classify_as(document: &Document, role: Role, because: impl Into<String>) -> Classification {
-    if let Some(classification) = classify_assembled_client(document) {
-        return classification;
+pub fn classify_as(file: &ParsedFile, role: Role, because: impl Into<String>) -> Classification {
+    let because = because.into();
+    if file.parts().is_empty() {
+        return classify_client_as(file.whole(), role, because);
     }
 
-    let because = because.into();
-    if !document.parts().is_empty() {
-        let parts = document.parts().iter().map(|part| {
-            let inferred = classify(part);
-            // Released versions let the user choose between the two roles of Connect.
-            let is_connect = |role| matches!(role, Role::Connector | Role::ConnectWorker);
-            let differs = |part_role| part_role != role && !(is_connect(part_role) && is_connect(role));
-            let has_other_role = !inferred.is_doubtful && inferred.kind.role().is_some_and(differs);
-            if has_other_role && (document.parts().len() > 1 || is_framework_client(part)) {
-                inferred
-            } else {
-                classify_as(part, role, because.clone())
-            }
-        });
-        return Classification::from_parts(parts.collect());
+    let parts = file.parts().iter().map(|part| {
+        let inferred = classify_client(part);
+        // Released versions let the user choose between the two roles of Connect.
+        let is_connect = |role| matches!(role, Role::Connector | Role::ConnectWorker);
+        let differs = |part_role| part_role != role && !(is_connect(part_role) && is_connect(role));
+        let has_other_role = !inferred.is_doubtful && inferred.kind.role().is_some_and(differs);
+        if has_other_role && (file.parts().len() > 1 || is_framework_client(part)) {
+            inferred
+        } else {
+            classify_client_as(part, role, because.clone())
+        }
+    });
+    Classification::from_parts(parts.collect())
+}
+
+/// Classifies one client with an explicitly specified role, unless code or a framework defines it.
+pub(crate) fn classify_client_as(
+    document: &Client,
+    role: Role,
+    because: impl Into<String>,
+) -> Classification {
+    if let Some(classification) = classify_assembled_client(document) {
+        return classification;
     }
 
     let mut tally = Tally::of(document);
@@ -273,17 +290,17 @@ pub fn classify_as(document: &Document, role: Role, because: impl Into<String>) 
     {
         tally = Tally::with_prefix(prefix, document);
     }
-    build_classification(document, &tally, Kind::Role(role), because)
+    build_classification(document, &tally, Kind::Role(role), because.into())
 }
 
 /// Whether a file is recognised as that of Streams, Connect or an application framework. Source code that constructs no
 /// client, such as a listener, counts too.
-pub(crate) fn is_framework_file(document: &Document, classification: &Classification) -> bool {
+pub(crate) fn is_framework_file(document: &ParsedFile, classification: &Classification) -> bool {
     let name = document.source().file_name();
     if is_source_code(name) && document.parts().is_empty() {
         return true;
     }
-    classification.zip_parts(document).any(|(part, inferred)| match inferred.kind {
+    classification.zip_clients(document).any(|(part, inferred)| match inferred.kind {
         Kind::NotKafka => is_application_file(name),
         Kind::Role(Role::Streams | Role::ConnectWorker | Role::Connector | Role::MirrorMaker) => {
             !inferred.is_doubtful
@@ -294,17 +311,12 @@ pub(crate) fn is_framework_file(document: &Document, classification: &Classifica
 }
 
 /// Whether a framework's own syntax says which client a part configures.
-fn is_framework_client(part: &Document) -> bool {
+fn is_framework_client(part: &Client) -> bool {
     part.client_kind().is_some_and(ClientKind::is_application_client)
-        && part.client().is_none_or(|client| client.inference.is_none())
+        && part.layered().is_none_or(|client| client.inference.is_none())
 }
 
-fn build_classification(
-    document: &Document,
-    tally: &Tally<'_>,
-    kind: Kind,
-    because: String,
-) -> Classification {
+fn build_classification(document: &Client, tally: &Tally<'_>, kind: Kind, because: String) -> Classification {
     let is_scala = kind.is_client() && clients::is_scala(tally);
     let views = view::build_views(document, tally, kind);
     let is_prefixed = tally.is_under_prefix();

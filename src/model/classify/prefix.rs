@@ -7,13 +7,10 @@ use crate::{
     base::sort::group_by_key,
     input::{
         application::is_framework_key,
-        client::split_own_name,
-        document::{Document, Entry},
+        client::{Client, ClientEntry, split_own_name},
         evidence::mentions,
     },
-    kafka::is_known_setting,
-    kafka::prefix::PrefixKind,
-    kafka::{ClientType, DeliveryUse, KeyId, key},
+    kafka::{ClientType, DeliveryUse, KeyId, is_known_setting, key, prefix::PrefixKind},
 };
 
 /// A client key under an application's prefix, such as `atlas.kafka.consumer.group.id`.
@@ -27,7 +24,7 @@ struct PrefixedKey<'a> {
 
 /// Returns the prefix shared by nearly all client keys, including its trailing dot. At least two settings
 /// must use it.
-pub(super) fn common_prefix(document: &Document) -> Option<&str> {
+pub(super) fn common_prefix(document: &Client) -> Option<&str> {
     // A prefix that names a client, such as `order-producer.`, is left to `split_by_prefix`.
     let names_client =
         |prefix: &str| ClientType::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
@@ -45,7 +42,7 @@ pub(super) fn common_prefix(document: &Document) -> Option<&str> {
 /// Returns the prefixes that may configure a client. `whole` is the kind of the file if it is read as one, and `is_plain`
 /// says whether its bare keys form a client.
 pub(super) fn client_prefixes(
-    document: &Document,
+    document: &Client,
     whole: Kind,
     is_prefixed: bool,
     is_plain: bool,
@@ -89,7 +86,7 @@ pub(super) fn client_prefixes(
 }
 
 /// Returns the prefixes that have both serializers or both deserializers. A slip of the prefix does not repeat like that.
-pub(super) fn prefixes_with_both_serdes(document: &Document) -> BTreeSet<&str> {
+pub(super) fn prefixes_with_both_serdes(document: &Client) -> BTreeSet<&str> {
     let keys: HashSet<_> =
         prefixed_keys(document).map(|(prefixed, _)| (prefixed.prefix, prefixed.key)).collect();
     let has_partner = |(prefix, serde): &&(&str, KeyId)| match *serde {
@@ -102,12 +99,12 @@ pub(super) fn prefixes_with_both_serdes(document: &Document) -> BTreeSet<&str> {
 }
 
 /// Whether a key is more likely another library's if its prefix has no other, as with `solr.enableAutoCommit`.
-pub(super) fn looks_foreign(prefix: &str, key: KeyId, entry: Entry<'_>) -> bool {
+pub(super) fn looks_foreign(prefix: &str, key: KeyId, entry: ClientEntry<'_>) -> bool {
     !entry.raw_key().ends_with(key.name()) && !mentions(prefix, "kafka producer consumer")
 }
 
 /// Whether the keys without a prefix are a client of their own, even beside a prefixed one.
-pub(super) fn bare_keys_form_client(document: &Document) -> bool {
+pub(super) fn bare_keys_form_client(document: &Client) -> bool {
     if document
         .entries()
         .any(|entry| shows_client(PrefixKind::Plain.split(entry.key).map_or(entry.key, |(_, name)| name)))
@@ -151,7 +148,7 @@ pub(super) fn is_named_as_shared(prefix: &str) -> bool {
 }
 
 /// Whether a prefixed `key` decides a guarantee, and is not another library's key of the same name.
-pub(super) fn is_delivery_setting(key: KeyId, entry: Entry<'_>, is_kafka_file: bool) -> bool {
+pub(super) fn is_delivery_setting(key: KeyId, entry: ClientEntry<'_>, is_kafka_file: bool) -> bool {
     let names_kafka = || mentions(entry.key, "kafka producer consumer");
     match key {
         key::RETRIES => entry.key.ends_with("producer.retries"),
@@ -161,7 +158,7 @@ pub(super) fn is_delivery_setting(key: KeyId, entry: Entry<'_>, is_kafka_file: b
 }
 
 /// Returns each entry that has a client's key in any spelling under an application's prefix, with the two parts.
-pub(super) fn prefixed_names(document: &Document) -> impl Iterator<Item = (Entry<'_>, &str, KeyId)> {
+pub(super) fn prefixed_names(document: &Client) -> impl Iterator<Item = (ClientEntry<'_>, &str, KeyId)> {
     let is_framework = |segment| matches!(segment, "camel" | "micronaut" | "mp" | "quarkus" | "spring");
     document.entries().filter(|entry| KeyId::named(entry.key).is_none()).filter_map(move |entry| {
         let (prefix, key) = split_own_name(entry.key)?;
@@ -170,7 +167,7 @@ pub(super) fn prefixed_names(document: &Document) -> impl Iterator<Item = (Entry
     })
 }
 
-fn prefixed_keys(document: &Document) -> impl Iterator<Item = (PrefixedKey<'_>, Entry<'_>)> {
+fn prefixed_keys(document: &Client) -> impl Iterator<Item = (PrefixedKey<'_>, ClientEntry<'_>)> {
     let keys = document.entries().filter_map(|entry| Some((PrefixedKey::of(entry.key)?, entry)));
     keys.filter(|(_, entry)| may_have_own_prefix(entry.key) && !is_framework_key(entry.key))
 }
@@ -204,7 +201,7 @@ mod tests {
     fn no_client_key_counts_as_prefixed() {
         let count_prefixed = |name: &str| {
             let document = properties::read(Source::new("a.properties", format!("{name}=1").into_bytes()));
-            prefixed_keys(&document).count()
+            prefixed_keys(&document.into()).count()
         };
 
         assert_eq!(count_prefixed("orders.retry.backoff.ms"), 1);
@@ -217,7 +214,7 @@ mod tests {
     fn detects_prefix_shared_by_nearly_all_keys() {
         let detect = |text: &str| {
             let document = properties::read(Source::new("a.properties", text.as_bytes().to_vec()));
-            common_prefix(&document).map(ToOwned::to_owned)
+            common_prefix(&document.into()).map(ToOwned::to_owned)
         };
         for (text, expected) in [
             ("a.kafka.bootstrap.servers=b:1\na.kafka.group.id=g\na.name=x", Some("a.kafka.")),

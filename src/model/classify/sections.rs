@@ -17,8 +17,11 @@ use super::{
 };
 use crate::{
     input::{
-        client::{ClientLayer, Inference, LayerSetting, LayeredClient, OwnNames, PrefixedInsertion, attach},
-        document::{Document, Entry, Gap, GapKind, Syntax},
+        client::{
+            Client, ClientEntry, ClientLayer, Inference, LayerSetting, LayeredClient, OwnNames, ParsedFile,
+            attach, flatten_alone,
+        },
+        document::{Gap, GapKind, Syntax},
     },
     kafka::{ClientType, KeyId, key},
 };
@@ -31,30 +34,30 @@ struct Section<'a> {
     tally: Tally<'a>,
     kind: Kind,
     views: Vec<View>,
-    entries: Vec<Entry<'a>>,
+    entries: Vec<ClientEntry<'a>>,
 }
 
-/// Returns the document with a part for each prefix, or `None` if its `classification` covers all of its clients.
+/// Returns the file with a part for each prefix, or `None` if its `classification` covers all of its clients.
 /// `reaches_client_whole` says that code is seen to pass the file to a client as it is.
 pub(crate) fn split_by_prefix(
-    file: &Document,
+    file: &ParsedFile,
     classification: &Classification,
     reaches_client_whole: bool,
-) -> Option<Document> {
+) -> Option<ParsedFile> {
     let Classification { kind: whole, is_prefixed, .. } = *classification;
     let is_open = whole.is_client()
         || whole == Kind::Dialect(Dialect::Prefixed)
-        || (whole == Kind::NotKafka && FileName::of(file.file_name()).is_java_properties());
+        || (whole == Kind::NotKafka && FileName::of(file.whole().file_name()).is_java_properties());
     if !is_open || file.syntax() != Syntax::Properties || !file.parts().is_empty() {
         return None;
     }
     // Most files have only Kafka's own keys, and so no prefix to search for.
-    if file.entries().all(|entry| KeyId::named(entry.key).is_some()) {
+    if file.whole().entries().all(|entry| KeyId::named(entry.key).is_some()) {
         return None;
     }
 
-    let respelled = with_dotted_keys(file, whole);
-    let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
+    let respelled = with_dotted_keys(file.whole(), whole);
+    let document = respelled.as_ref().unwrap_or(file.whole());
 
     let has_bare_keys = whole.is_client() && !is_prefixed;
     let is_plain = has_bare_keys && bare_keys_form_client(document);
@@ -103,13 +106,13 @@ pub(crate) fn split_by_prefix(
                 .at(section.entries.first()?.key_span),
         )
     });
-    let clients = read.iter().map(|section| section.client(file, document, &read)).collect();
-    Some(attach(file.copy().with_gaps(gaps), clients))
+    let clients = read.iter().map(|section| section.client(file.whole(), document, &read)).collect();
+    Some(attach(file.clone().with_gaps(gaps), clients))
 }
 
-/// Returns the file with one part, in which prefixed keys such as `orders.kafka.isolation-level` have Kafka's spelling.
+/// Returns a client in which prefixed keys such as `orders.kafka.isolation-level` have Kafka's spelling.
 /// Returns `None` unless one of their prefixes has a delivery setting.
-pub(super) fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document> {
+pub(super) fn with_dotted_keys(file: &Client, whole: Kind) -> Option<Client> {
     // Other values may have units that the application converts.
     let respelled = || {
         prefixed_names(file)
@@ -120,28 +123,28 @@ pub(super) fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document>
         prefixes.contains(prefix) && is_delivery_setting(*key, *entry, whole != Kind::NotKafka)
     })?;
 
-    let mut layer = ClientLayer::of(file);
+    let mut layer = file.to_layer();
     for (entry, prefix, key) in respelled() {
         let value = match key {
             key::ISOLATION_LEVEL => entry.marked_value().to_lowercase().replace("read-", "read_"),
             _ => entry.marked_value().into(),
         };
         layer.settings[entry.index] =
-            LayerSetting::from_entry(format!("{prefix}{}", key.name()), value.as_str().into(), entry);
+            entry.to_setting(format!("{prefix}{}", key.name()), value.as_str().into());
     }
-    Some(attach(file.copy(), vec![LayeredClient::new(file.source(), vec![layer])]))
+    Some(flatten_alone(file, LayeredClient::new(file.source(), vec![layer])))
 }
 
 /// Returns the setting of an entry under another key.
-pub(super) fn renamed(entry: Entry<'_>, key: String) -> LayerSetting {
+pub(super) fn renamed(entry: ClientEntry<'_>, key: String) -> LayerSetting {
     match entry.setting() {
         Some(setting) => LayerSetting { key, ..setting.clone() },
-        None => LayerSetting::from_entry(key, entry.marked_value().into(), entry),
+        None => entry.to_setting(key, entry.marked_value().into()),
     }
 }
 
 impl<'a> Section<'a> {
-    fn new(document: &'a Document, prefix: &'a str) -> Self {
+    fn new(document: &'a Client, prefix: &'a str) -> Self {
         let tally = Tally::with_prefix(prefix, document);
         let names = [FileName::of(prefix), FileName::of(document.file_name())];
         let name = names.iter().find(|name| name.client().is_some()).unwrap_or(&names[1]);
@@ -153,7 +156,7 @@ impl<'a> Section<'a> {
         other.tally.prefix().strip_prefix(self.tally.prefix()).is_some_and(|rest| !rest.is_empty())
     }
 
-    fn client(&self, file: &Document, document: &Document, sections: &[&Self]) -> LayeredClient {
+    fn client(&self, file: &Client, document: &Client, sections: &[&Self]) -> LayeredClient {
         let prefix = self.tally.prefix();
         let settings = self.entries.iter().map(|entry| renamed(*entry, entry.key[prefix.len()..].into()));
         let own_layer = ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) };
@@ -163,7 +166,7 @@ impl<'a> Section<'a> {
         let mut client = LayeredClient::new(document.source(), layers);
         client.metadata.name = document.file_name().into();
         client.insertion = Some(if self.entries.iter().all(|entry| entry.raw_key() == entry.key) {
-            Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: prefix.into() })
+            file.insertion_under(prefix.into())
         } else {
             Arc::new(OwnNames::of(client.settings(), prefix.into()))
         });
@@ -172,7 +175,7 @@ impl<'a> Section<'a> {
 
         if !prefix.is_empty() {
             client.name = Some(prefix.trim_end_matches('.').into());
-            client.site = self.entries.first().map(Entry::span);
+            client.site = self.entries.first().map(ClientEntry::span);
             client.inference = Some(Inference::CustomPrefix);
             // Without a key of either role, only the prefix can name it.
             client.role = self
@@ -184,7 +187,7 @@ impl<'a> Section<'a> {
     }
 
     /// Returns the keys of `parent` that this section's clients read and do not set.
-    fn inherited_from(&self, parent: &Self, document: &Document) -> ClientLayer {
+    fn inherited_from(&self, parent: &Self, document: &Client) -> ClientLayer {
         let mut settings = Vec::new();
         for view in &self.views {
             let own_names: HashSet<_> = view.settings(document).map(|(name, _)| name).collect();
@@ -205,7 +208,7 @@ impl<'a> Section<'a> {
     }
 
     /// Whether the section has nothing but keys for the clients under other prefixes.
-    fn only_supplies(&self, sections: &[&Self], document: &Document) -> bool {
+    fn only_supplies(&self, sections: &[&Self], document: &Client) -> bool {
         let children = sections.iter().filter(|other| self.is_parent_of(other));
         let roles: Vec<_> = children.flat_map(|child| &child.views).map(|view| view.role).collect();
         let has_own_client = |view: &View| {

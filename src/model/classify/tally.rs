@@ -11,8 +11,7 @@ use super::{
 use crate::{
     input::{
         application::{FileUse, Loading},
-        client::Inference,
-        document::{Document, Entry},
+        client::{Client, ClientEntry, Inference},
     },
     kafka::{ClientType, KeyId, key},
 };
@@ -22,19 +21,19 @@ use crate::{
 /// Classification compares the counts, and cites the first entry in its reason. With a prefix, only the keys
 /// under that prefix are counted.
 pub(super) struct Tally<'a> {
-    document: &'a Document,
+    document: &'a Client,
     count: [u32; MARK_COUNT],
     first: [u32; MARK_COUNT],
     prefix: &'a str,
 }
 
 impl<'a> Tally<'a> {
-    pub(super) fn of(document: &'a Document) -> Self {
+    pub(super) fn of(document: &'a Client) -> Self {
         Self::with_prefix("", document)
     }
 
     /// Counts only the keys that start with `prefix`, after stripping it.
-    pub(super) fn with_prefix(prefix: &'a str, document: &'a Document) -> Self {
+    pub(super) fn with_prefix(prefix: &'a str, document: &'a Client) -> Self {
         let mut tally = Self { document, count: [0; MARK_COUNT], first: [u32::MAX; MARK_COUNT], prefix };
         let named_for = FileName::of(document.file_name()).client();
         for (index, entry) in (0..).zip(document.entries()) {
@@ -86,7 +85,7 @@ impl<'a> Tally<'a> {
     }
 
     /// Returns the first entry with one of `marks`. Earlier marks take priority.
-    pub(super) fn first_entry(&self, marks: &[KeyMark]) -> Option<Entry<'a>> {
+    pub(super) fn first_entry(&self, marks: &[KeyMark]) -> Option<ClientEntry<'a>> {
         let index = marks.iter().map(|&mark| self.first[mark as usize]).find(|&index| index != u32::MAX)?;
         Some(self.document.entry(index as usize))
     }
@@ -162,13 +161,13 @@ impl<'a> Tally<'a> {
 }
 
 /// Whether a part has the keys under one prefix of its file.
-pub(super) fn is_section(part: &Document) -> bool {
-    part.client().is_some_and(|client| client.inference == Some(Inference::CustomPrefix))
+pub(super) fn is_section(part: &Client) -> bool {
+    part.layered().is_some_and(|client| client.inference == Some(Inference::CustomPrefix))
 }
 
 /// Returns the key without stray quotes or invisible characters such as a byte order mark. A client would not
 /// recognise the original key, but it still shows the file's purpose.
-pub(super) fn intended_key(entry: Entry<'_>) -> &str {
+pub(super) fn intended_key(entry: ClientEntry<'_>) -> &str {
     let key = entry.key;
     if key.ends_with(|c: char| c.is_ascii_alphanumeric())
         && key.starts_with(|c: char| c.is_ascii_alphanumeric())

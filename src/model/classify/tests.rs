@@ -4,9 +4,9 @@ use crate::{base::source::Source, input::reader::read};
 const SERIALIZERS: &str = "key.serializer=a.B\nvalue.serializer=a.B\n";
 const DESERIALIZERS: &str = "key.deserializer=a.B\nvalue.deserializer=a.B\n";
 
-fn with_classification<T>(name: &str, text: &str, inspect: impl FnOnce(&Document, Classification) -> T) -> T {
+fn with_classification<T>(name: &str, text: &str, inspect: impl FnOnce(&Client, Classification) -> T) -> T {
     let document = read(Source::new(name, text.as_bytes().to_vec()));
-    inspect(&document, classify(&document))
+    inspect(document.whole(), classify(&document))
 }
 
 fn kind_and_reason(name: &str, text: &str) -> String {

@@ -3,7 +3,7 @@
 use memchr::memmem;
 
 use super::kind::Dialect;
-use crate::input::document::{Document, Entry};
+use crate::input::client::{Client, ClientEntry};
 
 /// The key and value prefix that identify each tool. A key that ends in a dot is matched as a prefix; any
 /// other must equal the last segment of the entry's key.
@@ -22,10 +22,10 @@ const TOOL_SIGNATURES: [(Dialect, &str, &str); 10] = [
 ];
 
 /// Identifies the tool that a file configures, provided that the file mentions Kafka.
-pub(super) fn detect_tool(document: &Document) -> Option<(Dialect, String)> {
+pub(super) fn detect_tool(document: &Client) -> Option<(Dialect, String)> {
     memmem::find(document.source().bytes(), b"kafka")?;
     let mentions_kafka =
-        |entry: Entry<'_>| entry.key.contains("kafka") || entry.marked_value().contains("kafka");
+        |entry: ClientEntry<'_>| entry.key.contains("kafka") || entry.marked_value().contains("kafka");
     document.entries().any(mentions_kafka).then_some(())?;
     let (dialect, entry) = document.entries().find_map(|entry| {
         let last = entry.key.rsplit('.').next().unwrap_or_default();

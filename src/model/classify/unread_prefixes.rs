@@ -7,7 +7,8 @@ use super::{
 use crate::{
     base::{sort::group_by_key, version::Version},
     input::{
-        document::{Document, Entry, Gap, GapKind},
+        client::{Client, ClientEntry},
+        document::{Gap, GapKind},
         evidence::mentions,
     },
     kafka::{ClientType, KeyId, key},
@@ -16,12 +17,12 @@ use crate::{
 /// The client keys directly under one prefix.
 pub(crate) struct PrefixedKeys<'a> {
     prefix: &'a str,
-    keys: Vec<(KeyId, Entry<'a>)>,
+    keys: Vec<(KeyId, ClientEntry<'a>)>,
 }
 
 impl<'a> PrefixedKeys<'a> {
     /// Returns the prefixes of a file, in the order of their first lines.
-    pub(crate) fn all(file: &'a Document) -> Vec<Self> {
+    pub(crate) fn all(file: &'a Client) -> Vec<Self> {
         let groups = group_by_key(prefixed_names(file).map(|(entry, prefix, key)| (prefix, (key, entry))));
         let mut sections: Vec<_> = groups.into_iter().map(|(prefix, keys)| Self { prefix, keys }).collect();
         sections.sort_by_key(|section| section.keys[0].1.index);
@@ -29,7 +30,11 @@ impl<'a> PrefixedKeys<'a> {
     }
 
     /// Returns one gap for each role that an unread prefix of `file` suggests.
-    pub(crate) fn gaps(sections: &[Self], file: &Document, is_read: impl Fn(Entry<'_>) -> bool) -> Vec<Gap> {
+    pub(crate) fn gaps(
+        sections: &[Self],
+        file: &Client,
+        is_read: impl Fn(ClientEntry<'_>) -> bool,
+    ) -> Vec<Gap> {
         let (read, unread): (Vec<_>, Vec<_>) =
             sections.iter().partition(|section| section.keys.iter().any(|(_, entry)| is_read(*entry)));
 
@@ -37,7 +42,7 @@ impl<'a> PrefixedKeys<'a> {
         let group_ids = sections.iter().filter(|section| section.has(key::GROUP_ID)).count()
             + usize::from(file.last(key::GROUP_ID.name()).is_some());
         let is_group_of_read_consumer = |section: &Self| {
-            let is_bare_consumer = |entry: Entry<'_>| {
+            let is_bare_consumer = |entry: ClientEntry<'_>| {
                 KeyId::named(entry.key).is_some_and(|key| is_only_for(ClientType::Consumer, key))
                     && is_read(entry)
             };
@@ -58,7 +63,7 @@ impl<'a> PrefixedKeys<'a> {
     }
 
     /// Returns a gap for the first address, or bare key of a client, that the declared prefixes leave out.
-    pub(crate) fn unlisted(file: &Document, is_read: impl Fn(Entry<'_>) -> bool) -> Option<Gap> {
+    pub(crate) fn unlisted(file: &Client, is_read: impl Fn(ClientEntry<'_>) -> bool) -> Option<Gap> {
         let addresses =
             prefixed_names(file).filter(|(.., key)| *key == key::BOOTSTRAP_SERVERS).map(|(entry, ..)| entry);
         let entry = file

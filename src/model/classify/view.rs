@@ -2,7 +2,7 @@
 
 use super::{clients::consumer_role, file_name::FileName, kind::Kind, tally::Tally};
 use crate::{
-    input::document::{Document, Entry},
+    input::client::{Client, ClientEntry},
     kafka::{ClientType, KeyId, Role},
 };
 
@@ -31,7 +31,7 @@ pub struct VisibleEntry {
 
 impl View {
     /// Returns each entry with the key that the client receives, without its prefix.
-    pub fn settings<'a>(&'a self, document: &'a Document) -> impl Iterator<Item = (&'a str, Entry<'a>)> {
+    pub fn settings<'a>(&'a self, document: &'a Client) -> impl Iterator<Item = (&'a str, ClientEntry<'a>)> {
         self.seen.iter().map(|seen| {
             let entry = document.entry(seen.entry);
             (&entry.key[seen.prefix..], entry)
@@ -39,7 +39,7 @@ impl View {
     }
 }
 
-pub(super) fn build_views(document: &Document, tally: &Tally<'_>, kind: Kind) -> Vec<View> {
+pub(super) fn build_views(document: &Client, tally: &Tally<'_>, kind: Kind) -> Vec<View> {
     match kind {
         Kind::Client => ClientType::ALL
             .into_iter()
@@ -70,14 +70,14 @@ pub(super) fn build_views(document: &Document, tally: &Tally<'_>, kind: Kind) ->
 }
 
 /// Returns every entry under the application-defined prefix, with that prefix stripped.
-fn all_entries(document: &Document, tally: &Tally<'_>) -> Vec<VisibleEntry> {
-    let seen = |entry: Entry<'_>| VisibleEntry { entry: entry.index, prefix: tally.prefix().len() };
+fn all_entries(document: &Client, tally: &Tally<'_>) -> Vec<VisibleEntry> {
+    let seen = |entry: ClientEntry<'_>| VisibleEntry { entry: entry.index, prefix: tally.prefix().len() };
     document.entries().filter(|entry| entry.key.starts_with(tally.prefix())).map(seen).collect()
 }
 
 /// Selects the entries that one client receives. Other clients' keys are omitted if the file is shared, and
 /// otherwise kept as stray keys.
-pub(super) fn client_view(document: &Document, tally: &Tally<'_>, role: Role, shared: bool) -> View {
+pub(super) fn client_view(document: &Client, tally: &Tally<'_>, role: Role, shared: bool) -> View {
     let Some(client) = role.client() else { return View { role, seen: Vec::new() } };
 
     // A framework that reads the file passes each key on with its prefix.

@@ -3,13 +3,10 @@
 use super::{certainty::mark_overridable, client::ResolvedClient, settings::ClientSettings};
 use crate::{
     base::version::VersionSet,
-    input::{
-        client::{Caveat, CaveatEffect},
-        document::{Bases, Entry},
-    },
+    input::client::{Bases, Caveat, CaveatEffect, ClientEntry},
     kafka::{DeliveryGuarantee, KeyId, Role, Value, key},
     model::{
-        classify::{View, classify_as},
+        classify::{View, classify_client_as},
         effective::{Effective, SetBy},
     },
 };
@@ -22,7 +19,7 @@ const UNDECLARED: &str = "the files that may be loaded first are not declared in
 /// Returns the settings that the client of `role` inherits from the bases of a file of `kind`.
 pub(super) fn inherited_settings(bases: &Bases, kind: Role, role: Role) -> Option<ClientSettings<'_>> {
     let stacked = bases.client();
-    let view = classify_as(stacked, kind, "").views.into_iter().find(|view| view.role == role)?;
+    let view = classify_client_as(stacked, kind, "").views.into_iter().find(|view| view.role == role)?;
     let seen = view.seen.into_iter().filter(|visible| bases.is_inherited(stacked.entry(visible.entry)));
 
     let mut settings = ClientSettings::new(&View { seen: seen.collect(), ..view }, stacked);
@@ -81,7 +78,7 @@ impl Evaluations<'_> {
         }
     }
 
-    fn inherited_line(&self, key: KeyId) -> Option<Entry<'_>> {
+    fn inherited_line(&self, key: KeyId) -> Option<ClientEntry<'_>> {
         let index = self.above.effective.setting(key)?.entry()?.checked_sub(FIRST_INHERITED)?;
         Some(self.bases.client().entry(index))
     }

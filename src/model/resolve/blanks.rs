@@ -4,9 +4,11 @@
 
 use super::client::ResolvedClient;
 use crate::{
-    input::client::BranchVariation,
-    input::document::{ClientKind, Entry},
-    input::layout::is_form,
+    input::{
+        client::{BranchVariation, ClientEntry},
+        document::ClientKind,
+        layout::is_form,
+    },
     kafka::{KeyId, is_secret_key, java_trim, key},
     model::effective::is_placeholder_of,
 };
@@ -17,14 +19,14 @@ const DEPLOYED_KEYS: [KeyId; 3] = [key::BOOTSTRAP_SERVERS, key::GROUP_ID, key::S
 const BLANKS_IN_A_FORM: usize = 4;
 
 /// Whether an entry is empty on purpose. `is_complete` says that nothing is added to its document.
-pub(crate) fn is_intentionally_blank(entry: Entry<'_>, is_complete: bool) -> bool {
+pub(crate) fn is_intentionally_blank(entry: ClientEntry<'_>, is_complete: bool) -> bool {
     if !is_blank(&entry) {
         return false;
     }
     if is_left_blank_in_form(entry) {
         return true;
     }
-    let document = entry.document();
+    let document = entry.client();
     let is_application = document.client_kind().is_some_and(ClientKind::is_application_client);
     // `${JAAS_CONFIG:}` keeps credentials out of the file.
     if is_application && is_deployed_key(entry.key) && (uses_default(entry) || !is_secret_key(entry.key)) {
@@ -34,14 +36,14 @@ pub(crate) fn is_intentionally_blank(entry: Entry<'_>, is_complete: bool) -> boo
 }
 
 /// Whether an entry is empty in a file such as `producer.properties.example`. Its value is then unknown.
-pub(super) fn is_left_blank_in_form(entry: Entry<'_>) -> bool {
+pub(super) fn is_left_blank_in_form(entry: ClientEntry<'_>) -> bool {
     is_blank(&entry) && is_form(entry.source().file_name())
 }
 
 /// Whether a plain client's address is empty because code fills it in, together with the other empty values. `entries`
 /// has each entry with the key that it sets.
 pub(crate) fn is_blank_template<'a>(
-    entries: &(impl Iterator<Item = (Entry<'a>, Option<KeyId>)> + Clone),
+    entries: &(impl Iterator<Item = (ClientEntry<'a>, Option<KeyId>)> + Clone),
 ) -> bool {
     let has = |keys: &[KeyId], blank: bool| {
         entries
@@ -54,7 +56,7 @@ pub(crate) fn is_blank_template<'a>(
         return false;
     }
     // This key is also empty in finished files.
-    let is_left_empty = |(entry, _): &(Entry<'_>, _)| {
+    let is_left_empty = |(entry, _): &(ClientEntry<'_>, _)| {
         is_blank(entry) && entry.key != key::SSL_ENDPOINT_IDENTIFICATION_ALGORITHM.name()
     };
     !has(&[key::KEY_SERIALIZER, key::VALUE_SERIALIZER, key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER], false)
@@ -93,16 +95,16 @@ pub(super) fn apply_deployed_values(client: &mut ResolvedClient<'_>, is_complete
 }
 
 /// Whether a value is the default of a placeholder.
-pub(crate) fn uses_default(entry: Entry<'_>) -> bool {
+pub(crate) fn uses_default(entry: ClientEntry<'_>) -> bool {
     match entry.setting().and_then(|setting| setting.provenance.as_ref()) {
         // A container's variable may have had a default too.
         Some(provenance) if !provenance.referenced.is_empty() => provenance.uses_default,
-        _ => entry.document().text(entry.value_span).contains("${"),
+        _ => entry.client().text(entry.value_span).contains("${"),
     }
 }
 
 /// Whether a value applies only if nothing supplies another at run time, in a file or in code.
-pub(crate) fn is_fallback(entry: Entry<'_>) -> bool {
+pub(crate) fn is_fallback(entry: ClientEntry<'_>) -> bool {
     let variation = entry.setting().and_then(|setting| setting.variation);
     variation == Some(BranchVariation::Fallback) || uses_default(entry)
 }
@@ -111,6 +113,6 @@ fn is_deployed_key(name: &str) -> bool {
     DEPLOYED_KEYS.iter().any(|key| key.name() == name) || is_secret_key(name)
 }
 
-fn is_blank(entry: &Entry<'_>) -> bool {
+fn is_blank(entry: &ClientEntry<'_>) -> bool {
     java_trim(entry.marked_value()).is_empty()
 }

@@ -5,8 +5,8 @@ use super::template::Template;
 use crate::{
     base::{sort::sorted_unique, version::Family},
     input::{
-        client::{self, Explicit, LayeredClient, UnreadSource},
-        document::{Because, Document},
+        client::{self, Client, Explicit, LayeredClient, UnreadSource},
+        document::Because,
     },
     kafka::{KeyId, Role, Value, family::keys::sarama, key},
     model::effective::{Acknowledged, Certainty, Effective, Guarantees, Reason, Refusal, SetBy, Setting},
@@ -94,7 +94,7 @@ pub(super) fn keep_common_guarantees(effective: &mut Effective<'_>, other: &Effe
 /// `prefixes` are the key prefixes that configure the client, from lowest to highest priority.
 pub(super) fn apply_open_layers<'a>(
     effective: &mut Effective<'a>,
-    document: &Document,
+    document: &Client,
     client: Option<&'a LayeredClient>,
     template: Option<&Template<'_>>,
     prefixes: &[String],

@@ -2,10 +2,7 @@
 
 use crate::{
     base::version::Version,
-    input::{
-        client::{self, Explicit, LayerOrigin},
-        document::{Document, Entry},
-    },
+    input::client::{self, Client, ClientEntry, Explicit, LayerOrigin},
     kafka::{HIDDEN, KeyId, is_public_setting, secret_parts},
     model::{
         effective::{Effective, Setting},
@@ -18,7 +15,7 @@ use crate::{
 /// It pairs the effective configuration with the document that it came from, so that values can be traced to
 /// their entries. A guarantee is `None` unless it is certain.
 pub(crate) struct ResolvedClient<'a> {
-    pub(crate) document: &'a Document,
+    pub(crate) document: &'a Client,
     /// The client's name within the framework that creates it, if any.
     pub(crate) inner: Option<FrameworkClientName<'a>>,
     /// The entries for this client that its framework ignores.
@@ -38,7 +35,7 @@ impl<'a> ResolvedClient<'a> {
     }
 
     /// Returns the document entry that sets `key`, if any.
-    pub(crate) fn entry(&self, key: KeyId) -> Option<Entry<'a>> {
+    pub(crate) fn entry(&self, key: KeyId) -> Option<ClientEntry<'a>> {
         self.document.entries_from(self.effective.setting(key)?.entry()?).next()
     }
 
@@ -60,14 +57,14 @@ pub(crate) struct OverriddenValue<'a> {
 
 /// Returns the lower-priority values that `setting` overrides in this release, highest priority first.
 pub(crate) fn overridden_values<'a>(
-    document: &'a Document,
+    document: &'a Client,
     setting: &Setting<'_>,
     version: Version,
 ) -> Vec<OverriddenValue<'a>> {
     if setting.by.is_none() {
         return Vec::new();
     }
-    let Some(client) = document.client() else { return Vec::new() };
+    let Some(client) = document.layered() else { return Vec::new() };
 
     let key = setting.entry().map_or(setting.definition.key.name(), |entry| document.entry(entry).key);
     let applies = |other: &&client::LayerSetting| {

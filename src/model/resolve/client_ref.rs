@@ -3,7 +3,7 @@
 use super::config::ClientConfig;
 use crate::{
     base::{source::escaped, version::Version},
-    input::document::Document,
+    input::client::Client,
     kafka::Role,
     model::{effective::Effective, framework::FrameworkClientName},
 };
@@ -14,7 +14,7 @@ pub struct ClientRef<'a> {
     /// The configuration that creates the client.
     pub subject: &'a ClientConfig<'a>,
     /// The file, or the part of it that contains the settings.
-    pub document: &'a Document,
+    pub document: &'a Client,
     /// The client's role.
     pub role: Role,
     /// The client's name within the framework that creates it, if any.

@@ -12,13 +12,10 @@ use super::{
 };
 use crate::{
     base::version::Version,
-    input::{
-        client::{LayeredClient, Override},
-        document::Document,
-    },
+    input::client::{Client, LayeredClient, Override, ParsedFile},
     kafka::{Role, Value, key},
     model::{
-        classify::{Classification, classify_as},
+        classify::{Classification, classify_client_as},
         effective::{Effective, RawSetting, Reason, SetBy},
         framework::{FrameworkClientName, FrameworkConfig},
     },
@@ -30,7 +27,7 @@ use crate::{
 /// releases. A shared file has one for each role, and a MirrorMaker 2 file has one for each enabled flow.
 pub struct ClientConfig<'a> {
     /// The file, or the part of it that contains the settings.
-    pub document: &'a Document,
+    pub document: &'a Client,
     /// The role of the client or the framework.
     pub role: Role,
     /// The index of `document` among the parts of its file. 0 for a file without parts.
@@ -56,48 +53,53 @@ pub struct ClientConfig<'a> {
 impl<'a> ClientConfig<'a> {
     /// Returns the configuration of every client and framework in a file. If `complete` is true, the file is
     /// assumed to contain all of their settings.
-    pub fn all(document: &'a Document, file: &Classification, complete: bool) -> Vec<Self> {
-        let has_several = document.parts().len() > 1;
+    pub fn all(file: &'a ParsedFile, classification: &Classification, complete: bool) -> Vec<Self> {
+        let has_several = file.parts().len() > 1;
         let mut configs = Vec::new();
-        for (part, (document, classification)) in file.zip_parts(document).enumerate() {
-            if document.client().is_some_and(LayeredClient::is_unattached) {
-                continue;
-            }
-            // No key of a UTF-16 file reaches a client.
-            if document.decoded_as_utf16().is_some() {
-                continue;
-            }
-
+        for (part, (client, classification)) in classification.zip_clients(file).enumerate() {
             let connector =
-                if has_several { document.last("name").map(|entry| entry.marked_value()) } else { None };
-            let template = Template::of(document);
-            let parse_failure = startup::parse_failure(document);
-            let complete = is_complete(document, complete);
+                if has_several { client.last("name").map(|entry| entry.marked_value()) } else { None };
+            let of_client = Self::of(client, classification, complete);
+            configs.extend(of_client.into_iter().map(|config| Self { part, connector, ..config }));
+        }
+        configs
+    }
 
-            for view in &classification.views {
-                let settings = ClientSettings::new(view, document);
-                let inherited = document.bases().zip(classification.kind.role());
-                let inherited =
-                    inherited.and_then(|(bases, kind)| bases::inherited_settings(bases, kind, view.role));
-                let plain = view.role.client().map(|_| None);
-                let frameworks = settings.frameworks().into_iter().map(Some).chain(plain);
-                configs.extend(frameworks.enumerate().map(|(flow, framework)| Self {
-                    document,
-                    role: view.role,
-                    part,
-                    settings: settings.clone(),
-                    on_worker: merge_with_worker(document, framework.as_ref()),
-                    framework,
-                    flow,
-                    connector,
-                    complete,
-                    fragment: Fragment::of(document, classification, complete),
-                    inherited: inherited.clone(),
-                    template: template.clone(),
-                    parse_failure,
-                    scope: AnswerScope::Proved,
-                }));
-            }
+    /// Returns the configuration of each role and framework that reads one client's entries.
+    pub(crate) fn of(document: &'a Client, classification: &Classification, complete: bool) -> Vec<Self> {
+        // No key of a UTF-16 file reaches a client.
+        if document.layered().is_some_and(LayeredClient::is_unattached) || document.is_utf16() {
+            return Vec::new();
+        }
+
+        let template = Template::of(document);
+        let parse_failure = startup::parse_failure(document);
+        let complete = is_complete(document, complete);
+
+        let mut configs = Vec::new();
+        for view in &classification.views {
+            let settings = ClientSettings::new(view, document);
+            let inherited = document.bases().zip(classification.kind.role());
+            let inherited =
+                inherited.and_then(|(bases, kind)| bases::inherited_settings(bases, kind, view.role));
+            let plain = view.role.client().map(|_| None);
+            let frameworks = settings.frameworks().into_iter().map(Some).chain(plain);
+            configs.extend(frameworks.enumerate().map(|(flow, framework)| Self {
+                document,
+                role: view.role,
+                part: 0,
+                settings: settings.clone(),
+                on_worker: merge_with_worker(document, framework.as_ref()),
+                framework,
+                flow,
+                connector: None,
+                complete,
+                fragment: Fragment::of(document, classification, complete),
+                inherited: inherited.clone(),
+                template: template.clone(),
+                parse_failure,
+                scope: AnswerScope::Proved,
+            }));
         }
         configs
     }
@@ -135,7 +137,7 @@ impl<'a> ClientConfig<'a> {
 
     /// Returns the written configuration without its overrides, or `None` if it has none.
     pub(crate) fn without_overrides(&self) -> Option<Self> {
-        self.document.client()?.overrides.first()?;
+        self.document.layered()?.overrides.first()?;
         Some(Self { scope: AnswerScope::WithoutOverrides, ..self.with_changes(&[], &[], "") })
     }
 
@@ -218,7 +220,7 @@ impl<'a> ClientConfig<'a> {
                 |entry| self.document.entries_from(entry).next().is_some_and(|entry| entry.is_malformed);
             return effective.with_load_failure(reason, exception, is_malformed);
         }
-        if let Some(client) = self.document.client() {
+        if let Some(client) = self.document.layered() {
             startup::add_application_failure(&mut effective, client);
         }
         effective
@@ -253,16 +255,16 @@ impl<'a> ClientConfig<'a> {
             );
         }
 
-        if let Some(client) = document.client().filter(|client| !client.application.if_imported.is_empty()) {
+        if let Some(client) = document.layered().filter(|client| !client.application.if_imported.is_empty()) {
             let imported = self.with_changes(&client.application.if_imported, &[], "");
             for other in imported.resolve_known_settings(resolved.inner, resolved.effective.version) {
                 certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
             }
         }
 
-        let of_client = document.client().into_iter().flat_map(|client| &client.caveats);
+        let of_client = document.layered().into_iter().flat_map(|client| &client.caveats);
         let of_fragment = self.fragment.map(|fragment| fragment.caveats(document, &resolved.effective));
-        let of_overrides: Vec<_> = match document.client() {
+        let of_overrides: Vec<_> = match document.layered() {
             Some(client) if self.scope != AnswerScope::WithoutOverrides => {
                 client.overrides.iter().flat_map(Override::caveats).collect()
             }
@@ -372,15 +374,15 @@ impl<'a> ClientConfig<'a> {
 
 /// Layers a connector's settings over those of its worker.
 fn merge_with_worker<'a>(
-    document: &'a Document,
+    document: &'a Client,
     connector: Option<&FrameworkConfig<'a>>,
 ) -> Option<FrameworkConfig<'a>> {
     let worker = document.worker()?;
-    let view = classify_as(worker, Role::ConnectWorker, "").views.pop()?;
+    let view = classify_client_as(worker, Role::ConnectWorker, "").views.pop()?;
     Some(connector?.on_worker(&ClientSettings::new(&view, worker).frameworks().pop()?))
 }
 
 /// Returns the client of a document and, for a connector, that of its worker.
-fn layered_clients(document: &Document) -> impl Iterator<Item = &LayeredClient> {
-    [document.client(), document.worker().and_then(Document::client)].into_iter().flatten()
+fn layered_clients(document: &Client) -> impl Iterator<Item = &LayeredClient> {
+    [document.layered(), document.worker().and_then(Client::layered)].into_iter().flatten()
 }

@@ -51,15 +51,16 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
         let identity = client.document.identity();
 
         // One side may lack some profiles. A client without a profile therefore lists none, and can stand in for any.
-        let profile = document.profile(None);
+        let profile = document.profile();
         let profiles = if profile.is_some() {
-            let active = document.client().into_iter().flat_map(|client| &client.application.profiles.active);
+            let active =
+                document.layered().into_iter().flat_map(|client| &client.application.profiles.active);
             sorted_unique(active.map(String::as_str).chain(profile))
         } else {
             Vec::new()
         };
 
-        let is_deployed = document.client().is_some_and(|client| client.deployment.module.is_some());
+        let is_deployed = document.layered().is_some_and(|client| client.deployment.module.is_some());
         Self {
             service: &identity.service,
             location: &identity.location,
@@ -69,9 +70,9 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
             name: if is_deployed {
                 identity.name.clone()
             } else {
-                document.client().and_then(|layered| layered.name.clone())
+                document.layered().and_then(|layered| layered.name.clone())
             },
-            endpoint: document.client().and_then(LayeredClient::endpoint),
+            endpoint: document.layered().and_then(LayeredClient::endpoint),
             profiles,
             is_base: profile.is_none(),
             container: identity.container.as_ref(),

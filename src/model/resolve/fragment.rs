@@ -4,8 +4,8 @@ use super::{certainty::certain_guarantees, template::is_templated};
 use crate::{
     base::version::VersionSet,
     input::{
-        client::{Caveat, CaveatEffect, Inference},
-        document::{ClientKind, Document, Host},
+        client::{Caveat, CaveatEffect, Client, Host, Inference},
+        document::ClientKind,
     },
     kafka::{DeliveryGuarantee, KeyId},
     model::{classify::Classification, effective::Effective},
@@ -13,18 +13,18 @@ use crate::{
 
 /// Whether a document is all that its client gets, if the user has `declared` that of every file. The declaration
 /// does not cover what a template's directives add, or what an operator or a chart gives to a Connect worker.
-pub(crate) fn is_complete(document: &Document, declared: bool) -> bool {
+pub(crate) fn is_complete(document: &Client, declared: bool) -> bool {
     let is_completed_elsewhere = || {
         let is_worker = matches!(document.client_kind(), Some(ClientKind::Worker | ClientKind::LikelyWorker));
         is_templated(document)
             || Host::of(document) == Some(Host::Strimzi)
             || (is_worker && document.has_external_settings())
     };
-    (declared && !is_completed_elsewhere()) || document.client().is_some_and(|client| client.is_complete)
+    (declared && !is_completed_elsewhere()) || document.layered().is_some_and(|client| client.is_complete)
 }
 
 /// Returns the longest prefix that is removed from a client's entries, such as `kafka.producer.`.
-pub(crate) fn section_prefix<'a>(document: &'a Document, client: &Effective<'_>) -> &'a str {
+pub(crate) fn section_prefix<'a>(document: &'a Client, client: &Effective<'_>) -> &'a str {
     let prefixes = client.settings.iter().filter_map(|setting| {
         document.entries_from(setting.entry()?).next()?.key.strip_suffix(setting.definition.key.name())
     });
@@ -46,7 +46,7 @@ pub(super) enum Fragment {
 
 impl Fragment {
     /// Classifies one part of a file. A section counts as a whole client if the user declares it `complete`.
-    pub(super) fn of(document: &Document, classification: &Classification, complete: bool) -> Option<Self> {
+    pub(super) fn of(document: &Client, classification: &Classification, complete: bool) -> Option<Self> {
         if classification.is_scala {
             return Some(Self::Scala);
         }
@@ -54,7 +54,7 @@ impl Fragment {
             return None;
         }
 
-        let client = document.client();
+        let client = document.layered();
         if client.is_none_or(|client| client.has_whole_files) && has_only_own_keys(document, classification) {
             return Some(Self::Unread);
         }
@@ -69,7 +69,7 @@ impl Fragment {
     }
 
     /// Returns a caveat for each guarantee that holds only if the client gets these settings and no others.
-    pub(super) fn caveats(self, document: &Document, effective: &Effective<'_>) -> Vec<Caveat> {
+    pub(super) fn caveats(self, document: &Client, effective: &Effective<'_>) -> Vec<Caveat> {
         let mut open = effective.clone();
         let replaceable =
             effective.settings.iter().filter(|setting| self != Self::Section || setting.by.is_none());
@@ -98,7 +98,7 @@ impl Fragment {
             };
 
             let is_prefixed = Host::of(document) == Some(Host::Application)
-                || document.client().is_none_or(|client| {
+                || document.layered().is_none_or(|client| {
                     client.has_whole_files || client.inference == Some(Inference::CustomPrefix)
                 });
             let key = if is_prefixed {
@@ -122,7 +122,7 @@ impl Fragment {
     }
 }
 
-fn has_only_own_keys(document: &Document, classification: &Classification) -> bool {
+fn has_only_own_keys(document: &Client, classification: &Classification) -> bool {
     let mut settings = classification.views.iter().flat_map(|view| view.settings(document));
     classification.kind.is_client()
         && document.entries().len() > 0

@@ -173,7 +173,7 @@ impl ResolvedClient<'_> {
         if status.holds.is_some() {
             return Vec::new();
         }
-        let Some(client) = self.document.client() else { return Vec::new() };
+        let Some(client) = self.document.layered() else { return Vec::new() };
 
         let status_key = [status.key.java_or_self()];
         let keys = guarantee.map_or(&status_key[..], |guarantee| guarantee.keys());
@@ -222,12 +222,12 @@ impl ResolvedClient<'_> {
         );
 
         if holds.is_none() && self.effective.certainty(key) == Certainty::Overridable {
-            let mut layers = self.document.client().into_iter().flat_map(|client| &client.layers);
+            let mut layers = self.document.layered().into_iter().flat_map(|client| &client.layers);
             let last_open = layers.rfind(|layer| layer.is_open_for(key.name()) && self.is_limited_by(layer));
             because.extend(last_open.and_then(|layer| layer.opened_at.as_ref()).map(reference_to));
         }
         if holds.is_none() {
-            let imported = self.document.client().and_then(|client| client.application.if_imported.first());
+            let imported = self.document.layered().and_then(|client| client.application.if_imported.first());
             because.extend(imported.map(|(key, _)| {
                 format!("; {key} differs if the service imports its files, because it first asks for the profile `default`")
             }));

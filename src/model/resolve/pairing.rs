@@ -1,6 +1,6 @@
 //! Ranks the clients that could work together with another, such as the consumers that feed a producer.
 
-use crate::input::document::Document;
+use crate::input::client::Client;
 
 /// A sort key for how closely two clients are related. Greater means closer, and fields are compared in
 /// order.
@@ -18,14 +18,14 @@ pub(crate) struct Closeness {
 impl Closeness {
     /// Measures how close `other` is to `client`. `is_framework` is true if Streams or Connect creates
     /// `client`.
-    pub(crate) fn of(client: &Document, is_framework: bool, other: &Document) -> Self {
+    pub(crate) fn of(client: &Client, is_framework: bool, other: &Client) -> Self {
         let [client_path, other_path] = [client, other].map(|document| document.source().name());
         let directory = |path: &str| path.rfind('/').map_or(0, |end| end + 1);
         Self {
             same_directory: client_path[..directory(client_path)] == other_path[..directory(other_path)],
             preferred_file: (client_path == other_path) == (is_framework || client.is_part()),
             same_document: std::ptr::eq(client, other),
-            same_profile: client.profile(None) == other.profile(None),
+            same_profile: client.profile() == other.profile(),
         }
     }
 }

@@ -5,7 +5,10 @@ use std::borrow::Cow;
 use super::blanks::is_left_blank_in_form;
 use crate::{
     base::version::Version,
-    input::document::{ClientKind, Document, Entry, FrameworkDefault, UNKNOWN},
+    input::{
+        client::{Client, ClientEntry},
+        document::{ClientKind, FrameworkDefault, UNKNOWN},
+    },
     kafka::{KeyId, Role, key},
     model::{
         classify::View,
@@ -21,7 +24,7 @@ const SERIALIZERS: [KeyId; 4] =
 #[derive(Clone)]
 pub(crate) struct ClientSettings<'a> {
     pub(crate) role: Role,
-    pub(crate) document: &'a Document,
+    pub(crate) document: &'a Client,
     /// Unprefixed settings, then prefixed ones, each in file order. The last one for a key wins.
     pub(crate) explicit: Vec<RawSetting<'a>>,
     /// The index of the first prefixed setting.
@@ -29,7 +32,7 @@ pub(crate) struct ClientSettings<'a> {
 }
 
 impl<'a> ClientSettings<'a> {
-    pub(crate) fn new(view: &View, document: &'a Document) -> Self {
+    pub(crate) fn new(view: &View, document: &'a Client) -> Self {
         let explicit = view.seen.iter().map(|visible| {
             let entry = document.entry(visible.entry);
             let value = if is_left_blank_in_form(entry) { UNKNOWN } else { entry.marked_value() };
@@ -83,7 +86,7 @@ impl<'a> ClientSettings<'a> {
     }
 
     /// Returns the value and entry of the last setting with this name, which is the one that takes effect.
-    pub(crate) fn last_setting(&self, name: &str) -> Option<(&'a str, Entry<'a>)> {
+    pub(crate) fn last_setting(&self, name: &str) -> Option<(&'a str, ClientEntry<'a>)> {
         let setting = self.explicit.iter().rfind(|setting| setting.key == name)?;
         Some((setting.value, self.document.entry(setting.by.entry()?)))
     }
@@ -100,16 +103,16 @@ impl<'a> ClientSettings<'a> {
 
 /// Whether a framework or an application's own code builds the client from these settings. It then supplies the
 /// serializers, so even a complete file may omit them.
-fn is_built_by_framework(document: &Document) -> bool {
+fn is_built_by_framework(document: &Client) -> bool {
     document.client_kind().is_some_and(ClientKind::is_application_client)
-        && document.client().is_some_and(|client| client.role.is_none())
+        && document.layered().is_some_and(|client| client.role.is_none())
 }
 
 /// Returns the settings that reach a client on a release: its framework's values, followed by the explicit
 /// ones.
 #[must_use]
 pub fn settings_on_release<'a, 'w>(
-    document: &'a Document,
+    document: &'a Client,
     explicit: &'w [RawSetting<'a>],
     version: Version,
 ) -> Cow<'w, [RawSetting<'a>]> {

@@ -3,14 +3,14 @@
 use crate::{
     base::version::Version,
     input::{
-        client::{LayeredClient, Problem},
-        document::{Document, Syntax},
+        client::{Client, LayeredClient, Problem},
+        document::Syntax,
     },
     model::effective::{Effective, Reason, Refusal},
 };
 
 /// Returns the reason and the exception if the file's parser rejects the whole file.
-pub(super) fn parse_failure(document: &Document) -> Option<(Reason, &'static str)> {
+pub(super) fn parse_failure(document: &Client) -> Option<(Reason, &'static str)> {
     if document.malformed().is_some() {
         return Some((Reason::MalformedEscape, "IllegalArgumentException"));
     }

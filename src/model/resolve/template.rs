@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use crate::{
     input::{
-        client::{self, FileSpan, LayeredClient},
-        document::{Document, Entry, Syntax},
+        client::{self, Client, ClientEntry, FileSpan, LayeredClient},
+        document::{Document, Syntax},
     },
     kafka::DeliveryUse,
 };
@@ -16,7 +16,7 @@ const TAGS: [&str; 4] = ["{%", "{{", "<%", "%{"];
 /// A configuration file in which a template engine decides which lines apply.
 #[derive(Clone)]
 pub(super) struct Template<'a> {
-    document: &'a Document,
+    document: &'a Client,
     /// The offsets at which a run of conditional lines starts or ends, in order. `None` if they are not known.
     boundaries: Option<Vec<usize>>,
 }
@@ -24,14 +24,14 @@ pub(super) struct Template<'a> {
 impl<'a> Template<'a> {
     /// Analyses the document's conditional blocks. Returns `None` unless the document or its worker is a
     /// template.
-    pub(super) fn of(document: &'a Document) -> Option<Self> {
+    pub(super) fn of(document: &'a Client) -> Option<Self> {
         if !document.worker().into_iter().chain([document]).any(is_templated) {
             return None;
         }
 
-        let is_one_file = !document.is_part() && document.client().is_none() && document.worker().is_none();
+        let is_one_file = !document.is_part() && document.layered().is_none() && document.worker().is_none();
         // In `{% if a %}acks=1{% endif %}`, the setting is part of another entry's value.
-        let has_inline_setting = document.entries().filter(is_directive).any(|entry| {
+        let has_inline_setting = document.entries().filter(|entry| is_directive(entry.key)).any(|entry| {
             let line = document.text(entry.span());
             ["}", "%>"]
                 .iter()
@@ -52,7 +52,7 @@ impl<'a> Template<'a> {
         self.document.last(key).is_none_or(|entry| self.is_conditional(entry))
     }
 
-    fn is_conditional(&self, entry: Entry<'_>) -> bool {
+    fn is_conditional(&self, entry: ClientEntry<'_>) -> bool {
         let is_before = |offset: &usize| *offset <= entry.key_span.start;
         self.boundaries.as_ref().is_none_or(|boundaries| boundaries.partition_point(is_before) % 2 == 1)
     }
@@ -63,12 +63,12 @@ impl<'a> Template<'a> {
 ///
 /// There are two kinds. One is an entry that only conditional lines override. The other is a delivery setting whose
 /// condition has another branch with a delivery setting.
-pub(crate) fn branch_dependent_entries(document: &Document) -> Vec<Entry<'_>> {
+pub(crate) fn branch_dependent_entries(document: &Client) -> Vec<ClientEntry<'_>> {
     let Some(template) = Template::of(document) else { return Vec::new() };
-    let delivery: Vec<Entry<'_>> =
+    let delivery: Vec<ClientEntry<'_>> =
         DeliveryUse::Decisive.keys().filter_map(|key| document.last(key)).collect();
     let mut is_open = HashMap::new();
-    let applies = |entry: &Entry<'_>| {
+    let applies = |entry: &ClientEntry<'_>| {
         let later = is_open.get(entry.key).copied();
         is_open.insert(entry.key.to_owned(), later != Some(false) && template.is_conditional(*entry));
         later.unwrap_or_else(|| {
@@ -80,7 +80,7 @@ pub(crate) fn branch_dependent_entries(document: &Document) -> Vec<Entry<'_>> {
 }
 
 /// Whether two entries are in different branches of one condition, so that no rendered file has both.
-pub(crate) fn are_exclusive(a: Entry<'_>, b: Entry<'_>) -> bool {
+pub(crate) fn are_exclusive(a: ClientEntry<'_>, b: ClientEntry<'_>) -> bool {
     let [a, b] = [a, b].map(FileSpan::from);
     if a.source.name() != b.source.name() {
         return false;
@@ -110,25 +110,26 @@ pub(crate) fn are_exclusive(a: Entry<'_>, b: Entry<'_>) -> bool {
 }
 
 /// Whether a document, or a properties file that its client reads, contains template directives.
-pub(super) fn is_templated(document: &Document) -> bool {
+pub(super) fn is_templated(document: &Client) -> bool {
     let locations = document
-        .client()
+        .layered()
         .into_iter()
         .flat_map(LayeredClient::settings)
         .filter_map(client::LayerSetting::location);
     let mut files: Vec<&Document> = locations.map(|at| at.entry().document()).collect();
-    files.dedup_by(|a, b| std::ptr::eq(*a, *b));
+    files.dedup_by(|a, b| a.id() == b.id());
     files.retain(|file| file.syntax() == Syntax::Properties);
-    files.into_iter().chain([document]).any(has_template_directive)
+    files.into_iter().flat_map(Document::entries).any(|entry| is_directive(entry.key))
+        || has_template_directive(document)
 }
 
 /// Whether any entry in the document starts with a template tag.
-pub(crate) fn has_template_directive(document: &Document) -> bool {
-    document.entries().any(|entry| is_directive(&entry))
+pub(crate) fn has_template_directive(document: &Client) -> bool {
+    document.entries().any(|entry| is_directive(entry.key))
 }
 
-fn is_directive(entry: &Entry<'_>) -> bool {
-    TAGS.iter().any(|tag| entry.key.starts_with(tag))
+fn is_directive(key: &str) -> bool {
+    TAGS.iter().any(|tag| key.starts_with(tag))
 }
 
 /// The kind of a template tag.

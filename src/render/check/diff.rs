@@ -13,7 +13,7 @@ use similar::{Algorithm, ChangeTag, capture_diff_slices};
 use crate::{
     analysis::report::Redaction,
     base::source::Span,
-    input::document::Document,
+    input::client::ParsedFile,
     kafka::HIDDEN,
     render::{TextStyle, escaped, push_escaped},
 };
@@ -22,14 +22,14 @@ use crate::{
 const CONTEXT: usize = 3;
 
 /// Writes a unified diff from `old` to `new`. Writes nothing if they are identical.
-pub fn diff(old: &Document, new: &Document, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
+pub fn diff(old: &ParsedFile, new: &ParsedFile, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
     write_patch(old, new, style, out).map(drop)
 }
 
 /// Writes the diff, and returns a note if plain `git apply` would not accept it.
 pub(crate) fn write_patch(
-    old: &Document,
-    new: &Document,
+    old: &ParsedFile,
+    new: &ParsedFile,
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<Option<String>> {
@@ -91,7 +91,7 @@ impl DiffLine {
 }
 
 impl Patch {
-    fn new(old: &Document, new: &Document) -> Self {
+    fn new(old: &ParsedFile, new: &ParsedFile) -> Self {
         let bytes = [old, new].map(|document| document.source().bytes());
         let spans = bytes.map(line_spans);
         let [before, after]: [Vec<&[u8]>; 2] =

@@ -338,7 +338,7 @@ impl Mistake<'_> {
         let mut findings = self.shortfalls.iter().map(|(finding, _)| finding).chain(&self.rules);
         let is_on_one_line = merged.span.is_some() && findings.all(|finding| line(finding) == line(merged));
         let span = if is_on_one_line { merged.span } else { None };
-        describe_comment(document, span, &items)
+        describe_comment(document.document(), span, &items)
     }
 
     /// Returns the advice for the mistake, and the finding whose fix goes with it. A requirement's remedy is preferred,

@@ -3,7 +3,13 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::{base::sort::group_by_key, input::document::Document, input::reader::is_source_code};
+use crate::{
+    base::sort::group_by_key,
+    input::{
+        client::{Client, ParsedFile},
+        reader::is_source_code,
+    },
+};
 
 #[derive(Serialize, JsonSchema, Debug)]
 pub(super) struct ConstructionSite {
@@ -13,9 +19,9 @@ pub(super) struct ConstructionSite {
     resolved: bool,
 }
 
-pub(super) fn construction_sites(document: &Document) -> Option<Vec<ConstructionSite>> {
+pub(super) fn construction_sites(document: &ParsedFile) -> Option<Vec<ConstructionSite>> {
     let source = Some(document.source()).filter(|source| is_source_code(source.file_name()))?;
-    let clients = document.parts().iter().filter_map(Document::client);
+    let clients = document.parts().iter().filter_map(Client::layered);
     let by_site = group_by_key(clients.filter_map(|client| Some((client.site?.start, client.is_open()))));
     let site = |(start, open): (usize, Vec<bool>)| ConstructionSite {
         line: source.line_at(start),

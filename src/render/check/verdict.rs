@@ -256,7 +256,7 @@ impl RunVerdict<'_> {
         for finding in &self.report.findings {
             if finding.evidence == EvidenceLevel::Inferred(Inference::UndeclaredBases) {
                 let document = &self.report.file(finding.file).document;
-                fragments.insert(document.source().name(), document.base_names());
+                fragments.insert(document.source().name(), document.whole().base_names());
             }
         }
 

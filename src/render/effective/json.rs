@@ -11,11 +11,12 @@ use super::{
 };
 use crate::{
     base::version::Family,
-    input::client::LayerOrigin,
-    input::document::Document,
+    input::client::{Client, LayerOrigin},
     kafka::{KeyId, Value},
-    model::effective::{Acknowledged, Certainty, Effective, GroupProtocol, Guarantees, Reads, Setting},
-    model::resolve::{OverriddenValue, overridden_values},
+    model::{
+        effective::{Acknowledged, Certainty, Effective, GroupProtocol, Guarantees, Reads, Setting},
+        resolve::{OverriddenValue, overridden_values},
+    },
     render::{LazySequence, key_filter::KeyFilter, write_json},
 };
 
@@ -177,11 +178,11 @@ where
         family: client.document.family().name(),
         client_name: client.inner.map(|_| client.name()),
         client_of: client.inner.map(|inner| inner.of.to_owned()),
-        name: client.document.client().and_then(|client| client.name.clone()),
+        name: client.document.layered().and_then(|client| client.name.clone()),
         service: client.document.identity().service.clone(),
         id: client.document.identity().id(Some(client.role), client.inner.map(|_| client.name())),
-        profile: client.document.profile(None).map(str::to_owned),
-        source: client.document.source_kind(None),
+        profile: client.document.profile().map(str::to_owned),
+        source: client.document.source_kind(),
         open: client.open_reasons().iter().map(|reason| (*reason).to_owned()).collect(),
         clients: client.runs.iter().map(|run| run_json(&client, run, report.keys)).collect(),
         not_measured: client.presumed.iter().map(|version| version.to_string()).collect(),
@@ -205,7 +206,7 @@ fn run_json(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>, keys: Option<&[KeyI
 }
 
 /// Builds the JSON for a client's start-up outcome, including the exception if it fails.
-pub(crate) fn construction_json(document: &Document, effective: &Effective<'_>) -> ConstructionJson {
+pub(crate) fn construction_json(document: &Client, effective: &Effective<'_>) -> ConstructionJson {
     let construction = effective.construction();
     let refusal = construction.refusal.as_ref();
     let thrown = refusal.filter(|refusal| !refusal.exception.is_empty());

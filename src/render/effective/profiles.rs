@@ -3,7 +3,7 @@
 use super::{ClientOfFile, ReleaseRun, messages};
 use crate::{
     base::source::Span,
-    input::{document::Document, reader::is_source_code},
+    input::{client::Client, reader::is_source_code},
     kafka::Role,
     model::effective::{Setting, StartupVerdict},
     render::escaped,
@@ -12,8 +12,8 @@ use crate::{
 /// Identifies a client across profiles by its application or location in code, its name and its role.
 type ProfileIdentity<'a> = (&'a str, Option<Span>, Option<&'a str>, Role);
 
-fn identity(document: &Document, role: Role) -> Option<ProfileIdentity<'_>> {
-    let client = document.client()?;
+fn identity(document: &Client, role: Role) -> Option<ProfileIdentity<'_>> {
+    let client = document.layered()?;
     let source = document.source();
     Some(match &client.application.id {
         Some(application) if !is_source_code(source.file_name()) => {
@@ -25,10 +25,10 @@ fn identity(document: &Document, role: Role) -> Option<ProfileIdentity<'_>> {
 
 /// Groups the profile variants of each client together. The variant without a profile, if any, comes first.
 #[cfg(feature = "system")]
-pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a Document, Role)) -> Vec<T> {
+pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a Client, Role)) -> Vec<T> {
     let describe = |item| {
         let (document, role) = client(item);
-        (identity(document, role), document.profile(None).is_some())
+        (identity(document, role), document.profile().is_some())
     };
     let described: Vec<_> = items.iter().map(describe).collect();
 
@@ -57,7 +57,7 @@ pub(super) fn is_variant_of(clients: &[ClientOfFile<'_>], base: &[ClientOfFile<'
     let is_variant = |(client, base): (&ClientOfFile<'_>, &ClientOfFile<'_>)| {
         let client_identity = identity(client.document, client.role);
         let is_in_code = is_source_code(client.document.source().file_name());
-        (is_in_code || client.document.profile(None) != base.document.profile(None))
+        (is_in_code || client.document.profile() != base.document.profile())
             && client_identity.is_some()
             && client_identity == identity(base.document, base.role)
             && client.name() == base.name()
@@ -101,8 +101,8 @@ impl<'a> ComparisonBase<'_, 'a> {
         } else {
             messages::role_name(self.client.role)
         };
-        let base = match self.client.document.profile(None) {
-            same if same == client.document.profile(None) => format!("first {role} created at this place"),
+        let base = match self.client.document.profile() {
+            same if same == client.document.profile() => format!("first {role} created at this place"),
             Some(name) => format!("{role} of profile {}", escaped(name)),
             None => format!("{role} without a profile"),
         };

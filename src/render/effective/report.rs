@@ -4,7 +4,7 @@
 use crate::{
     analysis::rule::{Rule, rule, rule_for_refusal},
     base::version::{Version, VersionSet},
-    input::document::{Because, Document},
+    input::{client::Client, document::Because},
     kafka::{Default, KeyId, Role, Value, key, redacted},
     model::{
         effective::{Effective, Reason, Refusal, Setting},
@@ -28,7 +28,7 @@ pub struct EffectiveReport<'a, C> {
 /// several. Consecutive releases with identical results are merged, so each result is printed once.
 pub struct ClientOfFile<'a> {
     /// The document that configures the client.
-    pub document: &'a Document,
+    pub document: &'a Client,
     /// The client's role, such as producer or consumer.
     pub role: Role,
     /// The client's name within the framework that creates it, if any.
@@ -207,10 +207,10 @@ pub(super) fn value_reason(setting: &Setting<'_>) -> Option<&'static str> {
 pub(super) fn refusal_rule(
     refusal: &Refusal,
     effective: &Effective<'_>,
-    document: &Document,
+    document: &Client,
 ) -> Option<&'static Rule> {
     if refusal.reason == Reason::FrameworkValueRefused
-        && let Some(client) = document.client()
+        && let Some(client) = document.layered()
         && let Some(problem) = fatal_problem(client, effective.version)
     {
         return rule(problem.rule);

@@ -8,7 +8,7 @@ use anstyle::Style;
 use super::{messages::abbreviate_value, report::DiffReport};
 use crate::{
     engine::upgrade::{ClientDiff, Guarantee, GuaranteeValue, implied_setting},
-    input::document::Document,
+    input::client::Client,
     kafka::{KeyId, Value, key},
     model::effective::Effective,
     render::{
@@ -145,7 +145,7 @@ fn unknown_keys([left, right]: [&Effective<'_>; 2]) -> Vec<KeyId> {
     differing.map(|setting| setting.definition.key).collect()
 }
 
-fn start_status(document: &Document, effective: &Effective<'_>) -> String {
+fn start_status(document: &Client, effective: &Effective<'_>) -> String {
     let construction = effective.construction();
     let Some(refusal) = construction.refusal else { return "yes".into() };
     if effective.may_fail_only_on_unread_settings() {

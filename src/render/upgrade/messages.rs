@@ -114,7 +114,7 @@ fn query_lines<'a>(client: &'a ClientUpgrade<'_>) -> impl Iterator<Item = Upgrad
         UpgradeLine { kind: "wanted".into(), details: details.into_iter().chain(gaps).collect(), since: None }
     });
 
-    let is_open = client.given.document.client().is_some_and(crate::input::client::LayeredClient::is_open);
+    let is_open = client.given.document.layered().is_some_and(crate::input::client::LayeredClient::is_open);
     let details = if is_open { "settings that were read; the others are unknown" } else { "file unchanged" };
     let still = client.still_starts.map(|releases| {
         let details = releases.newest().map_or_else(

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use super::report::UpgradeReport;
 use crate::{
     engine::upgrade::{AddedLines, ClientUpgrade, PinnedFile, PinnedValue},
-    input::document::Syntax,
+    input::{client::ParsedFile, document::Syntax},
     render::{
         TextStyle,
         check::markdown::{escape_markdown, inline_code},
@@ -43,7 +43,7 @@ impl PinGroup {
 
     fn of(report: &UpgradeReport<'_>, clients: &[ClientUpgrade<'_>]) -> Self {
         let document = &report.files.file(clients[0].file).document;
-        let now = document.copy();
+        let now = ParsedFile::clone(document);
         let PinnedFile { added, by_hand, .. } = PinnedFile::of(now, clients, document);
 
         let mut unpinnable: Vec<[String; 2]> = Vec::new();

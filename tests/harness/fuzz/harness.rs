@@ -32,7 +32,10 @@ pub fn fix(input: &[u8]) {
     let Some(first) = file(input).and_then(|source| run(source, mending)) else { return };
     for fixed in &first.mended {
         diff(&fixed.before, &fixed.after, TextStyle::default(), &mut sink()).unwrap();
-        assert!(fixed.before.has_parse_error() || !fixed.after.has_parse_error(), "a fix broke the syntax");
+        assert!(
+            fixed.before.document().has_parse_error() || !fixed.after.document().has_parse_error(),
+            "a fix broke the syntax"
+        );
         let second = run(fixed.after.source().clone(), mending);
         assert!(second.iter().flat_map(|run| &run.mended).all(|again| again.fixes == 0), "not idempotent");
     }

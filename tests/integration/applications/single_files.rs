@@ -4,7 +4,8 @@
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc};
 
 use ackward::{
-    document::{ClientKind, Document, SyntaxKind, SyntaxProblem},
+    client::{Client, ParsedFile},
+    document::{ClientKind, SyntaxKind, SyntaxProblem},
     effective::RawSetting,
     kafka::{ClientType, KeyId},
     lint::lint,
@@ -36,7 +37,7 @@ fn client_settings_match_real_spring_boot() {
     let scenarios = fs::read_to_string(root.join("tests/harness/spring/scenarios")).expect("the scenarios");
     let answers = fs::read_to_string(root.join("fixtures/spring.tsv")).expect("the answers");
     let bare = scenarios.lines().filter(|line| !line.starts_with('#')).collect::<Vec<_>>().join("\n") + "\n";
-    let documents: Vec<(&str, Document)> = bare
+    let documents: Vec<(&str, ParsedFile)> = bare
         .split("\n\n")
         .map(str::trim)
         .filter(|text| !text.is_empty())
@@ -103,7 +104,7 @@ fn kafka_client(reader: ClientKind) -> Option<ClientType> {
     }
 }
 
-fn settings_for_release(part: &Document, version: Version) -> Settings {
+fn settings_for_release(part: &Client, version: Version) -> Settings {
     let explicit: Vec<RawSetting<'_>> = part
         .entries()
         // A property that Spring Boot does not recognise is not a client setting.
@@ -126,9 +127,9 @@ fn parse_clients(name: &str, text: &str) -> Vec<String> {
     format_clients(&document)
 }
 
-fn format_clients(document: &Document) -> Vec<String> {
-    let part = |part: &Document| {
-        let profile = part.profile(None).map_or(String::new(), |profile| format!("@{profile}"));
+fn format_clients(document: &ParsedFile) -> Vec<String> {
+    let part = |part: &Client| {
+        let profile = part.profile().map_or(String::new(), |profile| format!("@{profile}"));
         let settings: Vec<String> =
             part.entries().map(|entry| format!(" {}={}", entry.key, entry.marked_value())).collect();
         format!("{:?}{profile}:{}", part.client_kind().unwrap_or(ClientKind::Clients), settings.concat())

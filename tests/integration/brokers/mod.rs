@@ -56,7 +56,7 @@ fn triggered_rules(client: &str, file: &str, broker: &str, facts: &[(&str, &str)
             .settings
             .insert((*key).to_owned(), Fact { value: (*value).to_owned(), origin: "the test".to_owned() });
     }
-    let file = File { id: FileId(0), part: 0, document: &document, classification: &classification };
+    let file = File { id: FileId(0), parsed: &document, classification: &classification };
     let options = Options { facts: known, ..Options::default() };
     check(&file, VersionSet::one(version(client)), &options).iter().map(|finding| finding.rule).collect()
 }

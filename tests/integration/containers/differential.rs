@@ -95,7 +95,7 @@ fn resolve_with_ackward(projects: &Project, rejected: &[String]) -> BTreeMap<u64
     let scope = Scope { here: projects.path().to_owned(), isolated: true, ..Scope::default() };
     let mut answers: BTreeMap<u64, ResolvedServices> = BTreeMap::new();
     for (_, document) in Reading::prepare(&scope, &mut NoNotices).unwrap().read(&mut NoNotices) {
-        for worker in document.parts().iter().filter(|part| part.source_kind(None) == Some("compose")) {
+        for worker in document.parts().iter().filter(|part| part.source_kind() == Some("compose")) {
             let settings = worker
                 .entries()
                 .map(|entry| (entry.key.to_owned(), entry.marked_value().trim_start().to_owned()));

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, fs, path::Path};
 
 use ackward::{
     classify::classify_as,
-    document::Document,
+    client::ParsedFile,
     properties::write_pair,
     reader,
     resolve::{ClientConfig, ClientRef},
@@ -76,7 +76,7 @@ fn unexpected_changes(setup: &Setup, (from, to): (Version, Version)) -> Vec<Stri
     failures
 }
 
-fn properties_document(lines: &BTreeMap<String, String>) -> Document {
+fn properties_document(lines: &BTreeMap<String, String>) -> ParsedFile {
     let mut text = Vec::new();
     for (key, value) in lines {
         write_pair(&mut text, key, value).expect("a Vec takes every write");
@@ -87,7 +87,7 @@ fn properties_document(lines: &BTreeMap<String, String>) -> Document {
 /// Calls `visit` for each client in a framework's file, with the other clients and the client's changes
 /// between the two releases.
 fn for_each_client(
-    document: &Document,
+    document: &ParsedFile,
     setup: &Setup,
     [from, to]: [Version; 2],
     mut visit: impl FnMut(&ClientRef<'_>, &[ClientRef<'_>], &Comparison<'_>),

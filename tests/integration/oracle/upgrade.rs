@@ -9,7 +9,7 @@ use std::{
 
 use ackward::{
     classify::{Classification, classify_as},
-    document::Document,
+    client::ParsedFile,
     effective::StartupVerdict,
     finding::{FileId, Outcome},
     kafka::{Role, Value},
@@ -53,7 +53,7 @@ pub(crate) fn release_pairs() -> Vec<ReleasePair> {
 fn for_each_scenario(
     verify: impl Fn(
         &ScenarioRecording<'_>,
-        &Document,
+        &ParsedFile,
         &Classification,
         &[ReleasePair],
     ) -> Vec<(ReleasePair, String)>
@@ -87,7 +87,7 @@ fn for_each_scenario(
 }
 
 /// Builds a properties document from the scenario's settings followed by `pins`.
-fn properties_document(scenario: &Scenario, pins: &[Pin]) -> Document {
+fn properties_document(scenario: &Scenario, pins: &[Pin]) -> ParsedFile {
     let mut text = Vec::new();
     let entries = scenario.entries.iter().map(|(key, value)| (key.as_str(), value.as_str()));
     for (key, value) in entries.chain(pins.iter().map(|pin| (pin.key.name(), pin.value.as_str()))) {
@@ -96,11 +96,11 @@ fn properties_document(scenario: &Scenario, pins: &[Pin]) -> Document {
     reader::read(Source::new("client.properties", text))
 }
 
-fn classified_file<'a>(document: &'a Document, classification: &'a Classification) -> File<'a> {
-    File { id: FileId(0), part: 0, document, classification }
+fn classified_file<'a>(document: &'a ParsedFile, classification: &'a Classification) -> File<'a> {
+    File { id: FileId(0), parsed: document, classification }
 }
 
-fn first_subject<'a>(document: &'a Document, classification: &Classification) -> ClientConfig<'a> {
+fn first_subject<'a>(document: &'a ParsedFile, classification: &Classification) -> ClientConfig<'a> {
     ClientConfig::all(document, classification, true).remove(0)
 }
 
@@ -221,7 +221,7 @@ fn find_differences(
     };
     let ours = |statuses: &[KeyStatus]| -> BTreeSet<String> {
         let changes = found.keys.iter().filter(|change| statuses.contains(&change.fate));
-        changes.map(|change| file.document.entry(change.entry).key.to_owned()).collect()
+        changes.map(|change| file.parsed.document().entry(change.entry).key.to_owned()).collect()
     };
     compare(
         "removed keys",
@@ -265,7 +265,7 @@ fn find_differences(
 #[test]
 fn pins_prevent_every_change_not_reported_as_unpinnable() {
     let remaining = |line: &ScenarioRecording<'_>,
-                     document_before: &Document,
+                     document_before: &ParsedFile,
                      classification: &Classification,
                      (from, to): ReleasePair| {
         let subject_before = first_subject(document_before, classification);

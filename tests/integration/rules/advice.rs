@@ -112,11 +112,8 @@ fn reported_keys(
     for rule in enabled {
         options.rules.set(rule, true);
     }
-    let findings = check(
-        &File { id: FileId(0), part: 0, document: &document, classification: &classification },
-        clients,
-        &options,
-    );
+    let findings =
+        check(&File { id: FileId(0), parsed: &document, classification: &classification }, clients, &options);
     let warnings = findings.iter().filter(|finding| finding.severity >= Severity::Warning);
     warnings.filter_map(|finding| KeyId::named(finding.keys.first()?)).collect()
 }

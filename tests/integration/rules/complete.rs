@@ -192,7 +192,7 @@ fn a_startup_failure_is_reported_if_and_only_if_the_client_throws() {
         let classification = classify_as(&document, *role, "the test says so");
         let Some(view) = classification.views.first() else { continue };
         let raw_settings: Vec<RawSetting<'_>> = view
-            .settings(&document)
+            .settings(document.whole())
             .zip(&view.seen)
             .map(|((key, entry), visible)| RawSetting::from_entry(key, entry.marked_value(), visible.entry))
             .collect();
@@ -201,7 +201,7 @@ fn a_startup_failure_is_reported_if_and_only_if_the_client_throws() {
         counts[verdict as usize] += 1;
         let options = Options { complete: true, ..Options::default() };
         let found = check(
-            &File { id: FileId(0), part: 0, document: &document, classification: &classification },
+            &File { id: FileId(0), parsed: &document, classification: &classification },
             VersionSet::one(version),
             &options,
         );
@@ -287,14 +287,14 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
         let clients: VersionSet = (0..3).map(|_| RELEASES[random.random_index(RELEASES.len())]).collect();
         let options = Options { complete: true, ..Options::default() };
         let found = check(
-            &File { id: FileId(0), part: 0, document: &document, classification: &classification },
+            &File { id: FileId(0), parsed: &document, classification: &classification },
             clients,
             &options,
         );
         for (view, version) in
             classification.views.iter().flat_map(|view| clients.iter().map(move |version| (view, version)))
         {
-            let settings = view.settings(&document).zip(&view.seen);
+            let settings = view.settings(document.whole()).zip(&view.seen);
             let raw_settings: Vec<RawSetting<'_>> = settings
                 .map(|((key, entry), visible)| {
                     RawSetting::from_entry(key, entry.marked_value(), visible.entry)

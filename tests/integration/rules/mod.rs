@@ -63,8 +63,7 @@ fn check_sources(example: &RuleExample, sources: &[Source]) -> Vec<Finding> {
     let options = Options { complete: example.complete, facts: broker_facts(example), ..Options::default() };
     let file = |index: usize| File {
         id: FileId(index),
-        part: 0,
-        document: &documents[index],
+        parsed: &documents[index],
         classification: &classified[index],
     };
     let mut findings: Vec<Finding> =

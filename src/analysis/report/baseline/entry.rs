@@ -18,7 +18,7 @@ use crate::{
         source::{Source, normalize_path, relative_path},
         vfs::{Disk, FileSystem},
     },
-    input::{client::DeclaredInstance, document::Document},
+    input::client::{Client, DeclaredInstance},
     kafka::{HIDDEN, is_public_setting, redacted},
 };
 
@@ -55,7 +55,7 @@ impl Known {
     }
 
     /// Whether the entry has a value for a key that `file` does not set.
-    pub(super) fn has_key_missing_from(&self, file: &Document) -> bool {
+    pub(super) fn has_key_missing_from(&self, file: &Client) -> bool {
         self.keys.iter().any(|(key, value)| value.is_some() && file.last_by_raw_key(key).is_none())
     }
 
@@ -150,7 +150,7 @@ impl BaselineRoot {
     /// read.
     fn undecided_files<'a>(&self, report: &'a Report) -> HashSet<&'a str> {
         let is_broken = |file: &&ReportedFile| {
-            file.document.has_parse_error()
+            file.document.document().has_parse_error()
                 || file.document.gaps().iter().any(|gap| gap.is_syntax_error)
                 || self.with_unread_build.contains(file.source().name())
         };
@@ -158,8 +158,7 @@ impl BaselineRoot {
             report.files.iter().filter(is_broken).map(|file| file.source().name()).collect();
 
         let mut undecided = broken.clone();
-        for client in report.files.iter().flat_map(|file| file.document.parts()).filter_map(Document::client)
-        {
+        for client in report.files.iter().flat_map(|file| file.document.parts()).filter_map(Client::layered) {
             if client.sources().any(|source| broken.contains(source.name())) {
                 undecided.extend(client.sources().map(Source::name));
             }

@@ -13,7 +13,10 @@ use crate::{
         rule::former_ids::{current_and_former_ids, may_share_entry},
     },
     base::{sort::group_by_key, source::Source},
-    input::document::{Document, Entry},
+    input::{
+        client::{Client, ParsedFile},
+        document::Entry,
+    },
 };
 
 /// Returns, for each finding, whether the baseline covers it. `current_entries` lists the findings as baseline
@@ -143,7 +146,7 @@ fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) 
     let Some(span) = finding.span else { return false };
 
     // The line may have come from a profile that is gone.
-    let clients = report.file(finding.file).document.parts().iter().filter_map(Document::client);
+    let clients = report.file(finding.file).document.parts().iter().filter_map(Client::layered);
     let mentioned_profiles: HashSet<_> =
         clients.flat_map(|client| client.application.profiles.mentioned()).map(String::as_str).collect();
     if !stored.reach.profiles().all(|profile| mentioned_profiles.contains(profile)) {
@@ -153,10 +156,8 @@ fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) 
     let related = finding.related.iter().map(|related| (related.file, related.span));
     related.chain([(finding.file, span)]).all(|(file, span)| {
         let document = &report.file(file).document;
-        let is_literal = document.entry_at(span.start).is_some_and(|entry| {
-            let via = entry.setting().and_then(|setting| setting.location()?.via.as_ref());
-            via.is_none() && !document.source().text(span).contains("${")
-        });
+        let is_literal = document.document().entry_at(span.start).is_some()
+            && !document.source().text(span).contains("${");
         is_literal && !stored.reach.profiles().any(|profile| may_belong_to(profile, document.source()))
     })
 }
@@ -174,13 +175,13 @@ fn is_unchanged(
     stored: &Known,
     current: &Known,
     finding: &Finding,
-    (file, document): (FileId, &Document),
+    (file, document): (FileId, &ParsedFile),
 ) -> bool {
     let is_primary = file == finding.file;
     let primary_span = if is_primary { finding.span } else { None };
     let related = finding.related.iter().filter(|related| related.file == file);
     let spans = primary_span.into_iter().chain(related.map(|related| related.span));
-    let marked: Vec<Entry<'_>> = spans.filter_map(|span| document.entry_at(span.start)).collect();
+    let marked: Vec<Entry<'_>> = spans.filter_map(|span| document.document().entry_at(span.start)).collect();
 
     stored.keys.iter().all(|(key, value)| {
         if is_primary && current.keys.get(key) == Some(value) {
@@ -190,7 +191,7 @@ fn is_unchanged(
         let mut entries: Vec<Entry<'_>> =
             marked.iter().copied().filter(|entry| entry.raw_key() == key).collect();
         if entries.is_empty() {
-            entries.extend(document.last_by_raw_key(key));
+            entries.extend(document.document().last_by_raw_key(key));
         }
         match value {
             Some(value) => entries.iter().any(|entry| matches_stored_value(value, key, entry.marked_value())),

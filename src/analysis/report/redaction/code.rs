@@ -4,15 +4,17 @@ use super::{Redaction, Visibility, names};
 use crate::{
     analysis::report::secrets::{all_entries, has_setting_name},
     base::source::Span,
-    input::code::{Fragment, Literals},
-    input::document::Document,
+    input::{
+        client::ParsedFile,
+        code::{Fragment, Literals},
+    },
     kafka::{KeyId, is_public_setting, looks_like_name},
 };
 
 impl Redaction {
     /// Sets the visibility of a source file's bytes from its syntax tree. Returns `None` if this build has no
     /// grammar for the file.
-    pub(super) fn reveal_code(&mut self, document: &Document) -> Option<()> {
+    pub(super) fn reveal_code(&mut self, document: &ParsedFile) -> Option<()> {
         let source = document.source();
         let Literals { fragments, comments, errors } = Literals::of(source)?;
 

@@ -18,8 +18,7 @@ use super::{
 use crate::{
     analysis::finding::FileId,
     base::source::{Source, Span},
-    input::document::Document,
-    input::reader::is_source_code,
+    input::{client::ParsedFile, reader::is_source_code},
     kafka::is_public_setting,
 };
 
@@ -55,11 +54,11 @@ enum Visibility {
 }
 
 impl Redaction {
-    pub(crate) fn of(document: &Document) -> Self {
+    pub(crate) fn of(document: &ParsedFile) -> Self {
         Self::with_public_spans(document, &[])
     }
 
-    fn with_public_spans(document: &Document, public: &[Span]) -> Self {
+    fn with_public_spans(document: &ParsedFile, public: &[Span]) -> Self {
         let source = document.source();
         let mut redaction = Self {
             source: source.clone(),
@@ -134,9 +133,9 @@ impl Redaction {
 
     /// Marks the SQL text before the first key on each line as visible, unless it contains a quote or the end
     /// of a block comment.
-    fn reveal_statement_starts(&mut self, document: &Document) {
+    fn reveal_statement_starts(&mut self, document: &ParsedFile) {
         let mut previous_last_line = 0;
-        for entry in document.entries() {
+        for entry in document.whole().entries() {
             let is_first_on_line = entry.line > previous_last_line;
             previous_last_line = entry.last_line;
             if !is_first_on_line {
@@ -152,7 +151,7 @@ impl Redaction {
         }
     }
 
-    fn reveal_settings(&mut self, document: &Document) {
+    fn reveal_settings(&mut self, document: &ParsedFile) {
         let mut referenced = HashSet::new();
         for entry in all_entries(document) {
             if has_setting_name(entry) {
@@ -168,7 +167,7 @@ impl Redaction {
         }
 
         // A value that a public setting refers to with a placeholder may be shown too.
-        for entry in document.entries().filter(|entry| referenced.contains(entry.raw_key())) {
+        for entry in document.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
             self.reveal(entry.value_span);
         }
     }

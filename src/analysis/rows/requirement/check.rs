@@ -9,7 +9,7 @@ use crate::{
     analysis::{
         finding::{ClientKey, Finding},
         rows::listing::{ResolvablePart, UNKNOWN_ROLE},
-        rule::{evaluation::Evaluation, options::Options, policy, target::CheckTarget},
+        rule::{FileTarget, evaluation::Evaluation, options::Options, policy},
     },
     input::{
         client::EvidenceLevel,
@@ -21,7 +21,7 @@ use crate::{
 
 /// Reports the requirements that a file's clients do not meet, or cannot be proved to meet. Tests are exempt.
 pub(crate) fn check_requirements(
-    target: &CheckTarget<'_>,
+    target: &FileTarget<'_>,
     options: &Options,
     by_part: &[PartRequirements],
     evaluation: &mut Evaluation,
@@ -51,7 +51,7 @@ pub(crate) fn check_requirements(
 /// Returns the guarantees that hold only because of a default of the guessed release. `is_guessed` takes the index of
 /// a part, and returns whether that part's release is a guess.
 pub(crate) fn assumed_guarantees(
-    target: &CheckTarget<'_>,
+    target: &FileTarget<'_>,
     options: &Options,
     is_guessed: &dyn Fn(usize) -> bool,
 ) -> Vec<(ClientKey, DeliveryGuarantee)> {

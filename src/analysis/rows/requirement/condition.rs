@@ -5,8 +5,7 @@ use std::fmt;
 use crate::{
     analysis::rule::required_value::{PROCESSING_GUARANTEE, ValueConstraint},
     base::version::{Family, Version, VersionSet},
-    input::client::Correction,
-    input::document::Host,
+    input::client::{Correction, Host},
     kafka::{DeliveryGuarantee, KeyId, Role, Value, family::property, key},
     model::{
         effective::{Effective, StartupVerdict},

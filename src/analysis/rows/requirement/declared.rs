@@ -15,9 +15,9 @@ use crate::{
         },
     },
     input::{
-        client::LayeredClient,
+        client::{Client, LayeredClient},
         config_source::is_application_file,
-        document::{Document, Gap, GapKind, ServiceName},
+        document::{Gap, GapKind, ServiceName},
     },
     kafka::{DeliveryGuarantee, KeyId, Role},
     model::effective::Effective,
@@ -95,9 +95,9 @@ impl Requirement {
     }
 
     /// Whether a client belongs to one of the requirement's services, and is in force under one of its profiles.
-    pub(super) fn covers(&self, document: &Document) -> bool {
-        let label = document.profile(None);
-        let is_active = |name: &String| match document.client() {
+    pub(super) fn covers(&self, document: &Client) -> bool {
+        let label = document.profile();
+        let is_active = |name: &String| match document.layered() {
             Some(LayeredClient { declared: Some(declared), .. }) => declared.is_selected_by(name),
             Some(client) => {
                 client.application.profiles.include(name, label, client.deployment.workload.is_some())
@@ -113,16 +113,16 @@ impl Requirement {
     }
 
     /// Whether a client may also run under profiles that the requirement does not name.
-    fn excludes_profiles_of(&self, document: &Document) -> bool {
+    fn excludes_profiles_of(&self, document: &Client) -> bool {
         !self.editable_profiles.is_empty()
-            && document.client().is_some_and(|client| {
+            && document.layered().is_some_and(|client| {
                 !client.application.profiles.known.is_empty()
                     || client.sources().any(|source| is_application_file(source.file_name()))
             })
     }
 
     /// Whether an edit affects only profiles that this requirement's fixes may change.
-    pub(super) fn allows_edit(&self, edit: &Edit, document: &Document) -> bool {
+    pub(super) fn allows_edit(&self, edit: &Edit, document: &Client) -> bool {
         if !self.excludes_profiles_of(document) {
             return true;
         }
@@ -134,7 +134,7 @@ impl Requirement {
     /// `after`.
     pub(crate) fn newly_met_conditions(
         &self,
-        document: &Document,
+        document: &Client,
         before: &Effective<'_>,
         after: &Effective<'_>,
     ) -> Vec<String> {
@@ -191,8 +191,8 @@ impl Requirement {
 
 /// Whether `name`, an entry of `profiles`, selects a rendered client. Returns `None` if the client's environment does
 /// not decide this.
-fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
-    let has_profile = document.client().is_some_and(|client| {
+fn selects_rendered(name: &String, document: &Client) -> Option<bool> {
+    let has_profile = document.layered().is_some_and(|client| {
         client.application.profiles.active.contains(name)
             && !client.application.profiles.unmentioned.contains(name)
     });

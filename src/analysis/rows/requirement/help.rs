@@ -33,7 +33,7 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
         return Variant::Missing;
     }
 
-    let Some(layered) = client.document.client() else { return Variant::Unknown };
+    let Some(layered) = client.document.layered() else { return Variant::Unknown };
     let last_open = layered.layers.iter().rposition(|layer| {
         client.is_limited_by(layer)
             && (layer.is_open_for(key.name())

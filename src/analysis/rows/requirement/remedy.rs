@@ -239,7 +239,7 @@ fn try_candidate_settings(
     } else {
         entry.map_or_else(added, |entry| entry.with_value(&value))
     };
-    let is_in_container = document.client().is_some_and(|client| client.deployment.workload.is_some());
+    let is_in_container = document.layered().is_some_and(|client| client.deployment.workload.is_some());
     let Some(change) = change else {
         let variable = entry
             .and_then(|entry| entry.setting()?.location()?.via.as_ref())

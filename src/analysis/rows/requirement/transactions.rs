@@ -3,7 +3,7 @@
 use crate::{
     analysis::{rows::required_edit, rule::required_value::PROCESSING_GUARANTEE},
     base::version::release,
-    input::document::Host,
+    input::client::Host,
     kafka::{Role, key},
     model::resolve::{ClientConfig, ResolvedClient},
 };
@@ -39,7 +39,7 @@ pub(super) fn transactional_setting(
     if !follows_id && !becomes_transactional(config, client, name, "id") {
         return None;
     }
-    Some(match document.client() {
+    Some(match document.layered() {
         Some(own) if own.application.is_binding => {
             "spring.cloud.stream.kafka.binder.transaction.transaction-id-prefix".into()
         }

@@ -11,7 +11,10 @@ use crate::{
             file_context::FileContext,
         },
     },
-    input::document::{Document, Entry, Syntax},
+    input::{
+        client::{Client, ClientEntry},
+        document::Syntax,
+    },
     kafka::Role,
     model::resolve::has_template_directive,
 };
@@ -23,7 +26,7 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
     if has_template_directive(file.document) {
         return;
     }
-    let is_read = |entry: &Entry<'_>| {
+    let is_read = |entry: &ClientEntry<'_>| {
         file.keys[entry.index].is_some()
             || match file.role {
                 Role::Connector => !is_json_comment(entry.key),
@@ -58,7 +61,7 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
 }
 
 /// Whether two entries are the `name` of a REST request and the `name` in its `config`.
-fn are_outer_and_inner_name(document: &Document, earlier: Entry<'_>, entry: Entry<'_>) -> bool {
+fn are_outer_and_inner_name(document: &Client, earlier: ClientEntry<'_>, entry: ClientEntry<'_>) -> bool {
     let between =
         || document.source().bytes().get(earlier.span().end..entry.span().start).unwrap_or_default();
     entry.key == "name" && document.syntax() == Syntax::Json && between().contains(&b'{')

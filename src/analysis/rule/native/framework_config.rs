@@ -12,8 +12,7 @@ use crate::{
         },
     },
     base::version::{Version, VersionSet, release},
-    input::client::Correction,
-    input::document::Entry,
+    input::client::{ClientEntry, Correction},
     kafka::{KeyId, Role, Validator, key},
     model::{
         effective::{Reason, Refusal},
@@ -134,7 +133,7 @@ fn report_provider_failure(cx: &mut FileContext<'_>, refusal: &Refusal) {
 
     let is_allow_list =
         |key: &str| key.contains("config.providers.") && key.ends_with(".param.allowed.paths");
-    let is_cause = |entry: &Entry<'_>| match refusal.reason {
+    let is_cause = |entry: &ClientEntry<'_>| match refusal.reason {
         Reason::ConfigProviderClass => entry.key.ends_with(part),
         _ => is_allow_list(entry.key) && entry.marked_value().split(',').any(|path| path == part),
     };
@@ -159,7 +158,7 @@ const REPLACEMENTS: [(&str, &str); 10] = [
 ];
 
 /// Reports a framework key on the releases before it was added or after it was removed.
-pub(super) fn check_key_release(cx: &mut FileContext<'_>, framework: Framework, entry: Entry<'_>) {
+pub(super) fn check_key_release(cx: &mut FileContext<'_>, framework: Framework, entry: ClientEntry<'_>) {
     let supported = framework.releases_of(entry.key);
     let (Some(listed), Some(last)) = (supported.iter().next(), supported.newest()) else { return };
     if cx.clients.difference(supported).is_empty() || KeyId::named(entry.key).is_some() {

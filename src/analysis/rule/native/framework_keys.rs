@@ -15,7 +15,7 @@ use crate::{
             nearest,
         },
     },
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{ClientType, KeyId, Role, prefix::PrefixKind},
     model::framework::Framework,
 };
@@ -74,7 +74,7 @@ fn split_client_prefix(role: Role, name: &str) -> Option<(ClientType, &str)> {
 /// Checks a prefixed entry, which `clients` receive under the key `name`.
 pub(super) fn check_prefixed_key(
     cx: &mut FileContext<'_>,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     name: &str,
     clients: &[ClientType],
 ) {
@@ -102,7 +102,7 @@ pub(super) fn check_prefixed_key(
 
 /// Checks an unprefixed key that is not a client key, in the file of a Streams application or a Connect
 /// worker.
-fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
+fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
     let name = entry.key;
     let role = cx.file.role;
     let is_read = |key: KeyId| ClientType::ALL.into_iter().any(|client| key.is_known_to(client));
@@ -162,7 +162,7 @@ fn connector_keys() -> impl Iterator<Item = &'static str> {
 /// the name is a known key of another product.
 fn diagnose_unknown_name(
     cx: &mut FileContext<'_>,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     name: &str,
     is_read: impl Fn(KeyId) -> bool,
 ) -> bool {
@@ -224,7 +224,7 @@ pub(super) fn has_plugin_prefix(name: &str) -> bool {
 /// misspelling of `intended`.
 fn report_typo(
     cx: &mut FileContext<'_>,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     name: &str,
     intended: Option<&'static str>,
     known_keys: impl Iterator<Item = &'static str>,

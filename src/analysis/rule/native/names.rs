@@ -22,14 +22,15 @@ use crate::{
         text::is_digits,
         version::{Family, Version, VersionSet, releases},
     },
-    input::client::Correction,
-    input::document::{Change, Entry, Separator},
+    input::{
+        client::{ClientEntry, Correction},
+        document::{Change, Separator},
+    },
     kafka::{
         ClientType, Definition, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key,
         key_with_trailing_text, secret_in_key,
     },
-    model::effective::is_placeholder,
-    model::framework::FrameworkKey,
+    model::{effective::is_placeholder, framework::FrameworkKey},
 };
 
 /// The releases whose `AbstractConfig` reads `config.providers`. The clients define it only since 4.2.0.
@@ -97,7 +98,7 @@ pub(in crate::analysis) fn closest_known_key(raw_key: &str) -> Option<(String, &
 
 /// Reports a configuration for the legacy Scala clients, on the releases that still ship them.
 pub(super) fn check_scala_client(cx: &mut FileContext<'_>) {
-    let is_scala_key = |entry: &Entry<'_>| {
+    let is_scala_key = |entry: &ClientEntry<'_>| {
         Foreign::named(entry.key)
             .is_some_and(|foreign| matches!(foreign.whose, KeyOwner::OldConsumer | KeyOwner::OldProducer))
     };
@@ -115,7 +116,7 @@ pub(super) fn clients_with_key(key: KeyId) -> Vec<&'static str> {
 
 fn check_known_key(
     cx: &mut FileContext<'_>,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     name: &str,
     key: KeyId,
     clients: &[ClientType],
@@ -149,7 +150,7 @@ fn release_support(cx: &FileContext<'_>, key: KeyId, clients: &[ClientType]) -> 
 /// Reports a client key on the releases before it was added and after it was removed.
 pub(super) fn check_key_release(
     cx: &mut FileContext<'_>,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     key: KeyId,
     clients: &[ClientType],
 ) {
@@ -166,7 +167,7 @@ pub(super) fn check_key_release(
         .arg(Argument::Release, last);
 }
 
-fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, clients: &[ClientType]) {
+fn check_unknown_key(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &str, clients: &[ClientType]) {
     let file = cx.file;
     let checked = cx.clients;
     if let Some(Foreign { whose: owner, meant: intended, .. }) = Foreign::named(name) {
@@ -284,7 +285,7 @@ fn has_distinctive_values(key: KeyId) -> bool {
 /// missing.
 pub(super) fn check_client_separator(
     cx: &mut FileContext<'_>,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     is_read: impl Fn(KeyId) -> bool,
 ) -> bool {
     // The parser splits such a line at the first space of a login module, or at the colon of an address.
@@ -318,7 +319,7 @@ pub(super) fn check_client_separator(
 
 /// Reports a framework or broker key that is joined to a number or boolean without a separator. Returns
 /// whether the separator is missing.
-pub(super) fn check_framework_separator(cx: &mut FileContext<'_>, entry: Entry<'_>) -> bool {
+pub(super) fn check_framework_separator(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) -> bool {
     let before_boolean = ["true", "false"].iter().find_map(|value| entry.key.strip_suffix(value));
     let name = before_boolean.unwrap_or(entry.key.trim_end_matches(|char: char| char.is_ascii_digit()));
     let is_missing = entry.has_empty_value()
@@ -337,7 +338,7 @@ pub(super) fn check_framework_separator(cx: &mut FileContext<'_>, entry: Entry<'
 /// secret.
 fn report_separator<'c, 'a>(
     cx: &'c mut FileContext<'a>,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     name: &str,
 ) -> FindingBuilder<'c, 'a> {
     let span = Span::at(entry.key_part(name.len()..entry.key.len()).start);
@@ -351,7 +352,7 @@ fn report_separator<'c, 'a>(
 fn report_misnamed_key<'c, 'a>(
     cx: &'c mut FileContext<'a>,
     rule: FileRule,
-    entry: Entry<'c>,
+    entry: ClientEntry<'c>,
     releases: VersionSet,
     intended: Option<KeyId>,
 ) -> FindingBuilder<'c, 'a> {
@@ -401,7 +402,7 @@ fn store_key_for_value(intended: KeyId, value: &str) -> KeyId {
 }
 
 /// Whether an entry's value is one that `key` can have. A rename would otherwise stop a client that starts today.
-fn can_mean(key: KeyId, entry: Entry<'_>) -> bool {
+fn can_mean(key: KeyId, entry: ClientEntry<'_>) -> bool {
     if is_placeholder(entry.marked_value()) {
         return true;
     }
@@ -417,7 +418,7 @@ fn is_scala_only(name: &str) -> bool {
 fn grade_misnamed_key(
     cx: &FileContext<'_>,
     rule: FileRule,
-    entry: Entry<'_>,
+    entry: ClientEntry<'_>,
     releases: VersionSet,
     intended: Option<KeyId>,
 ) -> Grade {

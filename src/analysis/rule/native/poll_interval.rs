@@ -16,7 +16,7 @@ pub(super) fn check_against_session(cx: &ClientContext<'_>) -> Option<ClientProb
 
     let is_open = file
         .document
-        .client()
+        .layered()
         .is_some_and(|client| client.is_open() && !client.application.lacks_only_module);
     let minimum =
         cx.value(KeyRef::DefaultBroker("group.min.session.timeout.ms")).and_then(|value| value.as_number());

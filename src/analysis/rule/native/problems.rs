@@ -14,7 +14,7 @@ use crate::{
 pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
     let file = cx.file;
     let document = cx.file.document;
-    let Some(client) = document.client() else { return };
+    let Some(client) = document.layered() else { return };
 
     for entry in document.entries() {
         let Some(setting) = entry.setting() else { continue };

@@ -9,7 +9,7 @@ use crate::{
             file_context::FileContext,
         },
     },
-    input::document::{Document, Entry},
+    input::client::{Client, ClientEntry},
     kafka::{Role, java_trim, key},
     model::resolve::ClientSettings,
 };
@@ -46,7 +46,7 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
             // The delegate of a deserializer that the client does not get is never created.
             let outer = || view.last_setting(&format!("{side}.deserializer"));
             let is_unused = slot.ends_with(".delegate.class")
-                && file.document.client().is_some_and(|client| !client.is_plain())
+                && file.document.layered().is_some_and(|client| !client.is_plain())
                 && outer().is_none_or(|(class, _)| class.starts_with("org.apache.kafka."));
             let is_wrong_kind = slot.ends_with(".serializer") && class.ends_with("Deserializer");
             if is_replaced || is_unused || is_wrong_kind {
@@ -67,13 +67,14 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
     }
 }
 
-fn may_be_set(document: &Document, view: &ClientSettings<'_>, name: &str) -> bool {
+fn may_be_set(document: &Client, view: &ClientSettings<'_>, name: &str) -> bool {
     // A list that Spring fails to bind has its own rule.
-    let is_list = |entry: Entry<'_>| entry.key.strip_suffix("[0]").is_some_and(|key| key.ends_with(name));
+    let is_list =
+        |entry: ClientEntry<'_>| entry.key.strip_suffix("[0]").is_some_and(|key| key.ends_with(name));
     view.last_setting(name).is_some()
         || document.framework_settings().iter().any(|supplied| supplied.key == name)
         || document.entries().any(is_list)
-        || document.client().is_some_and(|client| client.may_override(name))
+        || document.layered().is_some_and(|client| client.may_override(name))
 }
 
 /// Looks up the settings that a serializer or deserializer class requires. Returns the message variant and

@@ -9,9 +9,11 @@ use crate::{
         steps::is_manual_ack_mode,
     },
     base::version::VersionSet,
-    input::client::Correction,
-    input::document::{Document, Entry, Host, Syntax},
-    input::spring,
+    input::{
+        client::{Client, ClientEntry, Correction, Host},
+        document::Syntax,
+        spring,
+    },
     kafka::{ClientType, KeyId, Role, key, prefix::PrefixKind},
 };
 
@@ -32,7 +34,7 @@ pub(super) fn check_properties(cx: &mut FileContext<'_>) {
 }
 
 /// Checks an entry that is for Spring or its serializers rather than for the client.
-fn check_property(cx: &mut FileContext<'_>, entry: Entry<'_>) {
+fn check_property(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
     if entry.key == "spring.json.trusted.packages" && entry.marked_value().contains(['"', '\'']) {
         let unquoted = entry.with_value(&entry.marked_value().replace(['"', '\''], ""));
         cx.report_at(FileRule::TrustedPackagesQuoted, entry).fix(unquoted);
@@ -53,7 +55,7 @@ fn check_property(cx: &mut FileContext<'_>, entry: Entry<'_>) {
 
 /// Returns the intended property for a name such as `spring.kafka.properties.producer.acks`. Only Kafka
 /// Streams strips such a client prefix.
-fn suggest_client_property(document: &Document, entry: Entry<'_>) -> Option<String> {
+fn suggest_client_property(document: &Client, entry: ClientEntry<'_>) -> Option<String> {
     let (client, name) = PrefixKind::Plain.split(entry.key)?;
     let key = KeyId::named(&name.replace('-', ".")).filter(|key| key.is_known_to(client))?;
     let is_for_all = spring::kafka_property_name(entry.raw_key())?.starts_with("properties.");
@@ -63,10 +65,10 @@ fn suggest_client_property(document: &Document, entry: Entry<'_>) -> Option<Stri
 }
 
 /// Reports a property in the wrong place. A wrongly indented YAML block is one finding, at its first line.
-fn report_misplaced(cx: &mut FileContext<'_>, entry: Entry<'_>, intended: String) {
+fn report_misplaced(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, intended: String) {
     /// Returns the file and the top-level block of a misplaced YAML property: `listener` for
     /// `spring.kafka.listener.consumer.group-id`.
-    fn misplaced_block(entry: Entry<'_>) -> Option<(&str, &str)> {
+    fn misplaced_block(entry: ClientEntry<'_>) -> Option<(&str, &str)> {
         if entry.setting()?.location()?.entry().document().syntax() != Syntax::Yaml {
             return None;
         }
@@ -76,10 +78,10 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: Entry<'_>, intended: String
 
     let document = cx.file.document;
     let block = misplaced_block(entry);
-    let is_in_block = |other: Entry<'_>| block.is_some() && misplaced_block(other) == block;
+    let is_in_block = |other: ClientEntry<'_>| block.is_some() && misplaced_block(other) == block;
     let mut lines = document.entries().filter(|other| other.index == entry.index || is_in_block(*other));
     if lines.next().is_some_and(|first| first.index == entry.index) {
-        let others: Vec<Entry<'_>> = lines.collect();
+        let others: Vec<ClientEntry<'_>> = lines.collect();
         let keys = [&entry].into_iter().chain(&others).map(|line| line.key);
         let corrections = others.iter().filter_map(|line| {
             Correction::moves(&spring::correct_misplaced_property(line.key)?, Some(line.marked_value()))
@@ -89,21 +91,21 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: Entry<'_>, intended: String
 }
 
 /// Whether an entry applies to all clients of an application that uses Kafka Streams.
-pub(super) fn applies_to_streams(document: &Document, index: usize) -> bool {
+pub(super) fn applies_to_streams(document: &Client, index: usize) -> bool {
     let is_for_all = spring::kafka_property_name(document.entry(index).raw_key())
         .is_some_and(|name| name.starts_with("properties."));
     is_for_all && any_source_contains(document, "streams")
 }
 
 /// Whether any of the client's files contains `text`.
-fn any_source_contains(document: &Document, text: &str) -> bool {
+fn any_source_contains(document: &Client, text: &str) -> bool {
     let mut sources =
-        document.client().into_iter().flat_map(|client| &client.depends_on).chain([document.source()]);
+        document.layered().into_iter().flat_map(|client| &client.depends_on).chain([document.source()]);
     sources.any(|source| memchr::memmem::find(source.bytes(), text.as_bytes()).is_some())
 }
 
 fn check_binding_brokers(cx: &mut FileContext<'_>) {
-    let is_binding_key = |entry: &Entry<'_>| {
+    let is_binding_key = |entry: &ClientEntry<'_>| {
         let name = entry.raw_key().strip_prefix("spring.cloud.stream.kafka.");
         name.is_some_and(|name| name.starts_with("bindings.") || name.starts_with("default."))
     };
@@ -114,7 +116,7 @@ fn check_binding_brokers(cx: &mut FileContext<'_>) {
 
 /// Reports a manual acknowledgement mode combined with auto-commit. Since 1.1, the constructor of
 /// `KafkaMessageListenerContainer.ListenerConsumer` asserts against this.
-fn check_manual_ack(cx: &mut FileContext<'_>, mode: Entry<'_>) {
+fn check_manual_ack(cx: &mut FileContext<'_>, mode: ClientEntry<'_>) {
     let is_manual = is_manual_ack_mode(mode);
     let commits = cx.file.document.last("enable.auto.commit");
     let commits = commits.filter(|entry| {
@@ -139,7 +141,7 @@ fn is_streams_key(name: &str) -> bool {
 }
 
 /// Reports an unknown Spring Boot property, if the intended property can be identified.
-fn check_unknown_name(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str) {
+fn check_unknown_name(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &str) {
     let file = cx.file;
     let clients: Vec<ClientType> = file.views.iter().filter_map(|view| view.role.client()).collect();
     let (client, rest) = match name.split_once('.') {
@@ -188,7 +190,7 @@ fn check_unknown_name(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str) {
 
 fn report_unknown<'c, 'a>(
     cx: &'c mut FileContext<'a>,
-    entry: Entry<'c>,
+    entry: ClientEntry<'c>,
     intended: String,
 ) -> FindingBuilder<'c, 'a> {
     let report = cx.report_at(FileRule::KeyUnknownToSpring, entry).variant(Variant::Unknown);

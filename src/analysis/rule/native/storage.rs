@@ -7,7 +7,7 @@ use crate::{
         text::split_list,
     },
     base::version::releases,
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::Role,
 };
 
@@ -15,7 +15,7 @@ use crate::{
 pub(super) fn check_home_paths(cx: &mut FileContext<'_>) {
     for key in ["state.dir", "offset.storage.file.filename", "plugin.path"] {
         let has_tilde =
-            |entry: &Entry<'_>| split_list(entry.marked_value()).any(|path| path.starts_with("~/"));
+            |entry: &ClientEntry<'_>| split_list(entry.marked_value()).any(|path| path.starts_with("~/"));
         if let Some(entry) = cx.file.get(key).filter(has_tilde) {
             cx.report_at(FileRule::HomeNotExpanded, entry);
         }

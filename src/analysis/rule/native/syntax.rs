@@ -12,11 +12,12 @@ use crate::{
             message::{display_key, display_keys, display_value},
         },
     },
-    input::client::Correction,
-    input::document::{Document, Entry, SyntaxKind, SyntaxProblem, UNKNOWN},
-    input::properties::is_jaas_word,
-    kafka::HIDDEN,
-    kafka::{KeyId, is_secret_key},
+    input::{
+        client::{Client, ClientEntry, Correction},
+        document::{SyntaxKind, SyntaxProblem, UNKNOWN},
+        properties::is_jaas_word,
+    },
+    kafka::{HIDDEN, KeyId, is_secret_key},
 };
 
 pub(super) fn check_syntax(cx: &mut FileContext<'_>) {
@@ -56,7 +57,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
         None => Grade::of(Rule::of(rule)),
     };
 
-    let detached: Vec<Entry<'_>> = detached_entries(kind).map(|index| document.entry(index)).collect();
+    let detached: Vec<ClientEntry<'_>> = detached_entries(kind).map(|index| document.entry(index)).collect();
     // The line after a secret may start with a piece of it.
     let is_printable =
         |name: &str| !key.is_some_and(is_secret_key) || is_jaas_word(name) || file.is_relevant_key(name);
@@ -93,7 +94,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
 }
 
 /// Whether a SASL setting is just a pair of quotes, as it often is for a client that does not authenticate.
-fn is_empty_login(entry: Entry<'_>) -> bool {
+fn is_empty_login(entry: ClientEntry<'_>) -> bool {
     entry.key.starts_with("sasl.") && entry.marked_value().trim_matches([' ', '"', '\'']).is_empty()
 }
 
@@ -150,7 +151,7 @@ const fn rule_for_problem(kind: &SyntaxKind) -> Option<(FileRule, Variant)> {
 }
 
 /// Whether a comment takes the place of a value: `topic.prefix: # TODO`.
-fn has_comment_as_value(document: &Document, problem: &SyntaxProblem) -> bool {
+fn has_comment_as_value(document: &Client, problem: &SyntaxProblem) -> bool {
     let (source, span) = document.locate(problem.span);
     let rest = source.bytes().get(span.end..).unwrap_or_default();
     let next = rest.iter().find(|byte| !matches!(byte, b':' | b' ' | b'\t'));
@@ -173,7 +174,7 @@ const fn is_file_level(kind: &SyntaxKind) -> bool {
 }
 
 /// Returns the intended key if a syntax problem changed the key that the client receives.
-fn intended_name(problem: &SyntaxProblem, entry: Entry<'_>) -> Option<String> {
+fn intended_name(problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Option<String> {
     match &problem.kind {
         SyntaxKind::ByteOrderMark { harmless: false } => {
             Some(entry.key.trim_start_matches('\u{feff}').to_owned())
@@ -188,7 +189,7 @@ fn intended_name(problem: &SyntaxProblem, entry: Entry<'_>) -> Option<String> {
 }
 
 /// Returns the settings that the client receives in place of `entry` once a syntax problem is corrected.
-fn corrections(document: &Document, problem: &SyntaxProblem, entry: Entry<'_>) -> Vec<Correction> {
+fn corrections(document: &Client, problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Vec<Correction> {
     /// No id or mode is this long. Joined lines can each have a problem, so searching their value for each takes
     /// quadratic time.
     const MAX_VALUE_BYTES: usize = 1024;
@@ -253,9 +254,9 @@ fn detached_entries(kind: &SyntaxKind) -> Range<usize> {
 /// Builds the message template argument for a syntax problem: the parser's error, the kind of value, the name
 /// of an invisible character or the offending text.
 fn message_argument(
-    document: &Document,
+    document: &Client,
     problem: &SyntaxProblem,
-    entry: Option<Entry<'_>>,
+    entry: Option<ClientEntry<'_>>,
 ) -> (Argument, String) {
     let character = match &problem.kind {
         SyntaxKind::Broken { because: reason } => return (Argument::Fault, reason.clone()),

@@ -1,19 +1,20 @@
 //! The conditions for exactly-once delivery that go beyond one setting: commits, replicas and brokers.
 
 use crate::{
-    analysis::finding::{Outcome, Severity},
-    analysis::rule::{
-        client_context::ClientContext,
-        completeness::Completeness,
-        definition::{Argument, FileRule, KeyRef, Variant},
-        facts::LOG_REPLICAS,
-        file_context::FileContext,
-        message::display_key,
-        report::ClientProblem,
+    analysis::{
+        finding::{Outcome, Severity},
+        rule::{
+            client_context::ClientContext,
+            completeness::Completeness,
+            definition::{Argument, FileRule, KeyRef, Variant},
+            facts::LOG_REPLICAS,
+            file_context::FileContext,
+            message::display_key,
+            report::ClientProblem,
+        },
     },
     base::version::{Family, Version, release},
-    input::client::LateCommit,
-    input::document::{Document, Entry, Host},
+    input::client::{Client, ClientEntry, Host, LateCommit},
     kafka::{Role, Value, family::property, java_trim, key},
 };
 
@@ -29,7 +30,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let is_prefixed = cx.own.file.is_prefixed();
     let awaits_group = setting.by.is_none()
         && cx.own.file.completeness != Completeness::Complete
-        && !cx.own.file.document.client().is_some_and(|client| client.code.has_all_keys)
+        && !cx.own.file.document.layered().is_some_and(|client| client.code.has_all_keys)
         && cx.inner.is_none();
     let commits = client.guarantees.auto_commit.unwrap_or(setting.value == Value::Boolean(true));
     // If the application stores offsets itself, librdkafka only commits processed records.
@@ -47,7 +48,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
 
 /// Reports a consumer whose code commits offsets, although auto-commit can come first.
 pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let client = cx.own.file.document.client()?;
+    let client = cx.own.file.document.layered()?;
     let effective = cx.own.effective;
     let LateCommit { at, variant, shows_loss } = client.commits.late.as_ref()?;
     let setting = effective.setting(key::ENABLE_AUTO_COMMIT)?;
@@ -76,16 +77,16 @@ pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
 /// Reports a constant `transactional.id` in a workload that has several replicas.
 pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let document = cx.own.file.document;
-    let replicas = document.client()?.deployment.replicas.filter(|replicas| *replicas > 1)?;
+    let replicas = document.layered()?.deployment.replicas.filter(|replicas| *replicas > 1)?;
     let (_, entry) = cx.entry(KeyRef::Own(key::TRANSACTIONAL_ID))?;
-    let mut unread = document.client()?.overriding_layers(entry.key).flat_map(|layer| &layer.open);
+    let mut unread = document.layered()?.overriding_layers(entry.key).flat_map(|layer| &layer.open);
     let may_vary = unread.any(|source| !source.is_outside)
         || entry.literal().is_none()
         || document.text(entry.value_span).contains(['$', '{']);
     // Before 3.0, spring-kafka's listener containers append the input partition and need a common prefix.
     let is_per_partition = Host::of(document) == Some(Host::Spring)
         && cx.own.effective.version < release!("3.3.0")
-        && !document.client()?.code.serves_no_listener;
+        && !document.layered()?.code.serves_no_listener;
     (!may_vary && !is_per_partition && !entry.trimmed_marked_value().is_empty()).then(|| {
         ClientProblem::new([key::TRANSACTIONAL_ID])
             .variant(Variant::Replicas)
@@ -119,7 +120,7 @@ pub(super) fn check_transaction_log(cx: &mut FileContext<'_>) {
         .arg(Argument::Limit, limit);
 }
 
-fn entry_enabling_transactions(document: &Document, role: Role) -> Option<Entry<'_>> {
+fn entry_enabling_transactions(document: &Client, role: Role) -> Option<ClientEntry<'_>> {
     let (key, prefix) = match role {
         Role::Streams => ("processing.guarantee", "exactly_once"),
         Role::ConnectWorker => ("exactly.once.source.support", "enabled"),

@@ -19,7 +19,7 @@ use crate::{
         text::join_and,
         version::{Version, release},
     },
-    input::document::{Document, Host},
+    input::client::{Client, Host},
     kafka::{ClientType, KeyId, Role, Type, Validator, event_hubs, java_trim, key},
     model::effective::is_placeholder_of,
 };
@@ -110,7 +110,7 @@ fn first_provider(value: &str) -> Option<&str> {
     value.split_once("${").and_then(|(_, after)| after.split_once(':')).map(|(name, _)| name)
 }
 
-fn declared_providers(document: &Document) -> HashSet<&str> {
+fn declared_providers(document: &Client) -> HashSet<&str> {
     let declarations = document.entries().filter(|entry| entry.key.ends_with("config.providers"));
     declarations.flat_map(|entry| entry.marked_value().split(',')).map(str::trim).collect()
 }
@@ -194,7 +194,7 @@ pub(super) fn check_task_transactions(cx: &ClientContext<'_>) -> Option<ClientPr
 pub(super) fn check_random_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let id = KeyRef::Own(key::TRANSACTIONAL_ID);
     let (_, entry) = cx.entry(id)?;
-    let raw = entry.document().text(entry.value_span);
+    let raw = entry.client().text(entry.value_span);
     let is_random =
         entry.setting().is_some_and(|setting| setting.value == crate::input::client::LayerValue::Random);
     let part = if is_random {

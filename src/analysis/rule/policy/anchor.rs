@@ -4,13 +4,12 @@ use std::cmp::Reverse;
 
 use super::keys::{entries, is_about_client_behaviour};
 use crate::{
-    analysis::finding::{Finding, Outcome},
-    analysis::rule::{definition::rule, input::RuleInput},
-    base::{sort::group_by_key, source::Span},
-    input::{
-        client::{Explicit, split_own_name},
-        document::Document,
+    analysis::{
+        finding::{Finding, Outcome},
+        rule::{definition::rule, input::RuleInput},
     },
+    base::{sort::group_by_key, source::Span},
+    input::client::{Client, Explicit, split_own_name},
     kafka::{KeyId, key},
 };
 
@@ -37,7 +36,7 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
     } else {
         let named = entries(finding, input.document).next().map(|entry| entry.span());
         finding.span =
-            named.or_else(|| input.document.client()?.site).or_else(|| representative_span(finding, input));
+            named.or_else(|| input.document.layered()?.site).or_else(|| representative_span(finding, input));
     }
 
     // The rule's label describes the absent key, not the line that the finding now points at.
@@ -56,7 +55,7 @@ fn label_absent_key(finding: &mut Finding) {
 impl Finding {
     /// Locates a requirement's finding about an unset key at the client's first setting, so that a pull request can
     /// show it. If a caveat is the cause, the label names the client instead of the key.
-    pub(crate) fn anchor_requirement(&mut self, client: &Document, is_suppressed: &dyn Fn(&Self) -> bool) {
+    pub(crate) fn anchor_requirement(&mut self, client: &Client, is_suppressed: &dyn Fn(&Self) -> bool) {
         let Some(has_caveat) = self.shortfall.as_ref().map(|shortfall| shortfall.has_caveat) else { return };
         if self.span.is_none() && !self.keys.is_empty() {
             label_absent_key(self);
@@ -67,7 +66,7 @@ impl Finding {
 
             // A whole file may start with unrelated settings. The finding stays at those only if a comment there
             // suppresses it, because stored comments have to keep working.
-            if client.client().is_none()
+            if client.layered().is_none()
                 && let Some(span) = first_key_of_main_section(client)
                 && self.span != Some(span)
                 && !is_suppressed(self)
@@ -82,7 +81,7 @@ impl Finding {
 }
 
 /// Returns the first client key under the prefix that most of a file's client keys have. That may be no prefix.
-fn first_key_of_main_section(file: &Document) -> Option<Span> {
+fn first_key_of_main_section(file: &Client) -> Option<Span> {
     let with_prefixes = file.entries().filter_map(|entry| {
         let is_bare = KeyId::named_in(file.family(), entry.key).is_some();
         let prefix = if is_bare { "" } else { split_own_name(entry.key)?.0 };
@@ -97,7 +96,7 @@ fn first_key_of_main_section(file: &Document) -> Option<Span> {
 /// Returns the span of the start-up log line that shows the default value of the finding's key.
 fn logged_default_span(finding: &Finding, input: &RuleInput<'_>) -> Option<Span> {
     let key = finding.keys.first()?;
-    let mut settings = input.document.client()?.settings();
+    let mut settings = input.document.layered()?.settings();
     let setting = settings.find(|setting| setting.explicit == Explicit::No && setting.key == *key)?;
     Some(setting.location()?.entry().span())
 }

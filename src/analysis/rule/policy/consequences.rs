@@ -4,10 +4,12 @@ use std::collections::HashMap;
 
 use super::keys::{absent_keys, entry, tested_keys};
 use crate::{
-    analysis::finding::{Finding, Outcome, Severity},
-    analysis::rule::{definition::PolicyFlag, native::intended_key, options::Options},
+    analysis::{
+        finding::{Finding, Outcome, Severity},
+        rule::{definition::PolicyFlag, native::intended_key, options::Options},
+    },
     base::rule_id,
-    input::document::Document,
+    input::client::Client,
 };
 
 /// The rules for a producer that silently runs without idempotence, in priority order. Each also mentions the
@@ -44,7 +46,7 @@ pub(super) fn merge_lost_idempotence(findings: &mut Vec<Finding>, options: &Opti
 
 /// Drops the findings that renaming a misnamed key would resolve, unless they are more severe than the
 /// finding for that key.
-pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, document: &Document) {
+pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, document: &Client) {
     if findings.len() < 2 {
         return;
     }

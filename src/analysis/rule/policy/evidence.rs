@@ -2,23 +2,18 @@
 
 use super::keys::{absent_keys, entries, keys_assumed_absent, tested_keys};
 use crate::{
-    analysis::rule::Rule,
     analysis::{
         finding::{Finding, Outcome, Severity},
-        rule::{definition::PolicyFlag, input::RuleInput, native::intended_key},
+        rule::{Rule, definition::PolicyFlag, input::RuleInput, native::intended_key},
     },
-    base::rule_id,
-    base::text::join_and,
-    input::{
-        client::{ClientLibrary, EvidenceLevel, Inference},
-        document::Entry,
-    },
+    base::{rule_id, text::join_and},
+    input::client::{ClientEntry, ClientLibrary, EvidenceLevel, Inference},
     kafka::{DeliveryUse, KeyId, Role},
 };
 
 /// Determines how certain it is that a finding's settings reach the client.
 pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> EvidenceLevel {
-    let client = input.document.client();
+    let client = input.document.layered();
     if is_test(input) {
         return EvidenceLevel::Test;
     }
@@ -42,13 +37,13 @@ fn holds_as_written(input: &RuleInput<'_>, finding: &Finding) -> bool {
     PolicyFlag::AsksForRelease.applies_to(finding)
         && input
             .document
-            .client()
+            .layered()
             .is_some_and(|client| client.unread_sources().all(|source| source.is_outside))
 }
 
 /// Whether a finding is about a name that the client never reads. It stays wrong whatever else is set.
 fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let is_unread = |entry: Entry<'_>| {
+    let is_unread = |entry: ClientEntry<'_>| {
         input.keys[entry.index].is_none() && KeyId::named_in(input.document.family(), entry.key).is_none()
     };
     let is_ignored_property = || {
@@ -62,7 +57,7 @@ fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
 /// Whether a finding assumes that a key is unset, although a configuration source that ackward cannot read
 /// may set it.
 pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let Some(client) = input.document.client() else { return false };
+    let Some(client) = input.document.layered() else { return false };
     // A poll interval that is too short for any session is reported without the session's key.
     let needs_no_other_key = finding.rule == rule_id::POLL_INTERVAL_BELOW_SESSION && finding.keys.len() == 1;
     if needs_no_other_key
@@ -89,7 +84,7 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
 /// The finding assumes that some keys are unset, but the module may set them, so the help lists those keys. The fix
 /// is marked as unsafe, because it may override the module's values.
 pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
-    let lacks_module = input.document.client().is_some_and(|client| client.application.lacks_only_module);
+    let lacks_module = input.document.layered().is_some_and(|client| client.application.lacks_only_module);
     if !lacks_module
         || Rule::reports_requirement(finding.rule)
         || !assumes_overridable_key_is_unset(input, finding)
@@ -115,7 +110,7 @@ pub(in crate::analysis) fn client_evidence_level(input: &RuleInput<'_>) -> Evide
 }
 
 fn is_test(input: &RuleInput<'_>) -> bool {
-    input.is_test || input.document.client().is_some_and(|client| client.is_test)
+    input.is_test || input.document.layered().is_some_and(|client| client.is_test)
 }
 
 /// Returns the heuristic that links a finding's settings to a client, such as a custom key prefix, or `None`
@@ -126,12 +121,12 @@ pub(super) fn inference_for_finding(input: &RuleInput<'_>, finding: &Finding) ->
 
 fn inference_for_entries<'a>(
     input: &RuleInput<'_>,
-    mut entries: impl Iterator<Item = Entry<'a>>,
+    mut entries: impl Iterator<Item = ClientEntry<'a>>,
 ) -> Option<Inference> {
     if input.is_role_given {
         return None;
     }
-    if let Some(client) = input.document.client() {
+    if let Some(client) = input.document.layered() {
         if client.library == ClientLibrary::LibrdkafkaOrJava {
             return Some(Inference::UncertainLibrary);
         }
@@ -143,7 +138,7 @@ fn inference_for_entries<'a>(
         return Some(Inference::CustomMap);
     }
 
-    let has_prefix = |entry: Entry<'_>| {
+    let has_prefix = |entry: ClientEntry<'_>| {
         input.views.iter().any(|view| view.key_for_entry(entry.index).is_some_and(|name| name != entry.key))
     };
     (input.is_prefixed() || entries.any(has_prefix)).then_some(Inference::CustomPrefix)
@@ -154,8 +149,8 @@ fn inference_for_entries<'a>(
 fn is_mixed_yaml(input: &RuleInput<'_>) -> bool {
     let entries = input.document.entries();
     let is_foreign =
-        |entry: &Entry<'_>| input.keys[entry.index].is_none() && !input.is_relevant_key(entry.key);
-    input.document.source_kind(None) == Some("yaml")
+        |entry: &ClientEntry<'_>| input.keys[entry.index].is_none() && !input.is_relevant_key(entry.key);
+    input.document.source_kind() == Some("yaml")
         && input.role != Role::Connector
         && !input.document.has_parse_error()
         && 2 * entries.clone().filter(is_foreign).count() >= entries.len()

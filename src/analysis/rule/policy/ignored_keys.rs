@@ -109,7 +109,7 @@ fn runs_with(input: &RuleInput<'_>, name: &str, value: &str, release: Version) -
 
 /// Whether a framework's default gives a key this value. Unread settings may replace it, but they would replace a written one too.
 fn is_default_of_framework(input: &RuleInput<'_>, name: &str, value: &str) -> bool {
-    let Some(client) = input.document.client() else { return false };
+    let Some(client) = input.document.layered() else { return false };
     let Some(setting) = client.settings().rfind(|setting| setting.key == name) else { return false };
     matches!((&setting.origin, &setting.value), (LayerOrigin::Framework(_), LayerValue::Known(text)) if text == value)
 }

@@ -11,28 +11,31 @@ use crate::{
         },
     },
     base::version::Version,
-    input::document::{Document, Entry},
+    input::client::{Client, ClientEntry},
     kafka::{BrokerSetting, ClientType, KeyId, Value},
 };
 
 /// Looks up the entry for a finding's key, by its Kafka name or by its spelling in the file.
-pub(super) fn entry<'a>(document: &'a Document, key: &str) -> Option<Entry<'a>> {
+pub(super) fn entry<'a>(document: &'a Client, key: &str) -> Option<ClientEntry<'a>> {
     document.last(key).or_else(|| document.last_by_raw_key(key))
 }
 
 /// Returns the entries of `document` that set the finding's keys.
-pub(super) fn entries<'a>(finding: &'a Finding, document: &'a Document) -> impl Iterator<Item = Entry<'a>> {
+pub(super) fn entries<'a>(
+    finding: &'a Finding,
+    document: &'a Client,
+) -> impl Iterator<Item = ClientEntry<'a>> {
     finding.keys.iter().filter_map(|key| entry(document, key))
 }
 
 /// Returns a warning for a help that suggests removing a line, if an earlier file's value would then apply.
-pub(super) fn describe_restored_line(finding: &Finding, document: &Document) -> Option<String> {
+pub(super) fn describe_restored_line(finding: &Finding, document: &Client) -> Option<String> {
     // No fix removes such a line, so the help of a finding with a fix is about something else, such as quotes.
     if document.declared().is_none() || finding.fix.is_some() {
         return None;
     }
     let removal = finding.advice.removal?;
-    let is_named = |entry: &Entry<'_>| unprefixed_key(entry.key).map(Removal::Key) == Some(removal);
+    let is_named = |entry: &ClientEntry<'_>| unprefixed_key(entry.key).map(Removal::Key) == Some(removal);
     let entry = entries(finding, document).find(is_named).or_else(|| entries(finding, document).next())?;
     let earlier = entry.setting()?.location()?.overridden.as_ref()?;
     let key = display_key(entry.raw_key());
@@ -40,7 +43,7 @@ pub(super) fn describe_restored_line(finding: &Finding, document: &Document) -> 
 }
 
 /// Returns the finding's Kafka keys that are not set in `document`.
-pub(super) fn absent_keys<'a>(finding: &'a Finding, document: &'a Document) -> impl Iterator<Item = &'a str> {
+pub(super) fn absent_keys<'a>(finding: &'a Finding, document: &'a Client) -> impl Iterator<Item = &'a str> {
     let is_setting = |name: &&str| {
         finding.span.is_none()
             || unprefixed_key(name).is_some()
@@ -54,7 +57,7 @@ pub(super) fn absent_keys<'a>(finding: &'a Finding, document: &'a Document) -> i
 /// settings.
 pub(crate) fn keys_assumed_absent<'a>(
     finding: &'a Finding,
-    document: &'a Document,
+    document: &'a Client,
 ) -> impl Iterator<Item = &'a str> {
     let is_failure = matches!(finding.outcome, Outcome::RefusesToStart | Outcome::FailsLater);
     let applies =

@@ -28,10 +28,7 @@ pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::ed
 use super::{definition::PolicyFlag, input::RuleInput, options::Options, steps::effective_corrections};
 use crate::{
     analysis::finding::{Advice, Clause, Finding, Outcome, Severity},
-    input::{
-        client::{EvidenceLevel, Inference},
-        document::Document,
-    },
+    input::client::{Client, EvidenceLevel, Inference},
     kafka::Role,
 };
 
@@ -216,7 +213,7 @@ pub(super) fn intersect_with_java_findings(findings: &mut Vec<Finding>, as_java:
 
 /// Whether a finding is still valid if parsing stopped at a syntax error. A key that seems to be missing may
 /// come after the error.
-pub(super) fn survives_syntax_error(finding: &Finding, document: &Document) -> bool {
+pub(super) fn survives_syntax_error(finding: &Finding, document: &Client) -> bool {
     PolicyFlag::UnparsedSetting.applies_to(finding)
         || finding.keys.iter().all(|key| keys::entry(document, key).is_some())
 }
@@ -285,7 +282,7 @@ fn finalize(
 
     finding.corrections = effective_corrections(&finding.corrections, input, finding.clients);
     finding.evidence = evidence;
-    finding.client = input.client;
+    finding.client = input.client_id;
 }
 
 fn apply_actions(

@@ -4,11 +4,14 @@ use super::keys::entries;
 use crate::{
     analysis::finding::{Edit, Finding},
     base::source::Source,
-    input::{client::LayerSetting, config_source::profiles_at, document::Document},
+    input::{
+        client::{Client, LayerSetting},
+        config_source::profiles_at,
+    },
 };
 
 /// Returns the profiles affected by an edit, or an empty list if it may affect all profiles.
-pub(in crate::analysis) fn edited_profiles(edit: &Edit, client: &Document) -> Vec<String> {
+pub(in crate::analysis) fn edited_profiles(edit: &Edit, client: &Client) -> Vec<String> {
     let (source, span) = client.locate(edit.span);
     if !span.is_empty() {
         return profiles_in(client, source, span.end);
@@ -20,9 +23,9 @@ pub(in crate::analysis) fn edited_profiles(edit: &Edit, client: &Document) -> Ve
 
 /// Whether a finding involves a profile-specific setting, while its fix edits a setting that all profiles
 /// share.
-pub(super) fn fix_affects_other_profiles(finding: &Finding, client: &Document) -> bool {
+pub(super) fn fix_affects_other_profiles(finding: &Finding, client: &Client) -> bool {
     let Some(fix) = &finding.fix else { return false };
-    if client.profile(None).is_none() {
+    if client.profile().is_none() {
         return false;
     }
 
@@ -36,8 +39,9 @@ pub(super) fn fix_affects_other_profiles(finding: &Finding, client: &Document) -
 }
 
 /// Returns the profiles that activate the property before `offset` in one of a client's files.
-fn profiles_in(client: &Document, source: &Source, offset: usize) -> Vec<String> {
-    let mut served = client.client().into_iter().flat_map(|client| &client.application.profiles.served_files);
+fn profiles_in(client: &Client, source: &Source, offset: usize) -> Vec<String> {
+    let mut served =
+        client.layered().into_iter().flat_map(|client| &client.application.profiles.served_files);
     served
         .find(|(name, _)| name == source.name())
         .map_or_else(|| profiles_at(source, offset), |(_, profile)| vec![profile.clone()])

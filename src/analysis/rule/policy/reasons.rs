@@ -8,26 +8,30 @@ use super::{
     },
 };
 use crate::{
-    analysis::finding::{Finding, Outcome},
-    analysis::rule::{
-        completeness::{Completeness, unprefixed_key},
-        definition::{KeyRef, PolicyFlag, Predicate, rule},
-        input::RuleInput,
-        native::intended_key,
+    analysis::{
+        finding::{Finding, Outcome},
+        rule::{
+            completeness::{Completeness, unprefixed_key},
+            definition::{KeyRef, PolicyFlag, Predicate, rule},
+            input::RuleInput,
+            native::intended_key,
+        },
     },
-    base::rule_id,
-    base::spelling,
-    base::stage::Stage,
-    input::client::{BranchVariation, ExactlyOnceSink, Explicit, Inference, OtherReader},
-    input::document::{ClientKind, Document, Entry, Host},
+    base::{rule_id, spelling, stage::Stage},
     input::{
+        client::{
+            BranchVariation, Client, ClientEntry, ExactlyOnceSink, Explicit, Host, Inference, OtherReader,
+        },
         config_source::is_application_file,
+        document::ClientKind,
         evidence::mentions,
         layout::{is_form, is_source_code},
     },
     kafka::{ClientType, KeyId, Role, family::lookup, java_trim, key},
-    model::effective::is_placeholder_of,
-    model::resolve::{are_exclusive, is_fallback, is_intentionally_blank, uses_default},
+    model::{
+        effective::is_placeholder_of,
+        resolve::{are_exclusive, is_fallback, is_intentionally_blank, uses_default},
+    },
 };
 
 /// Whether the finding is a run-time problem in a framework-created client. Such a client may never send or
@@ -77,7 +81,7 @@ pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Fin
     let releases = with_name.intersection(key.releases(role));
     !releases.is_empty()
         && !releases.overlaps(finding.clients)
-        && input.document.client().is_some_and(|client| client.release_source.is_assumed())
+        && input.document.layered().is_some_and(|client| client.release_source.is_assumed())
 }
 
 /// Whether an application-defined key below the client's prefix, such as `idempotence` or `autoCommit`, probably
@@ -114,7 +118,7 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
 }
 
 /// Whether an application's own switch may be on. Its name may negate it, as that of `disable.idempotence` does.
-fn may_switch_on(switch: Entry<'_>) -> bool {
+fn may_switch_on(switch: ClientEntry<'_>) -> bool {
     let off = if switch.key.to_lowercase().contains("disable") { "true" } else { "false" };
     !java_trim(switch.marked_value()).eq_ignore_ascii_case(off)
 }
@@ -139,22 +143,22 @@ pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding:
         && depends_on_absent_key(finding, |key| input.sets_key(key))
 }
 
-fn is_respelled(entry: Entry<'_>) -> bool {
+fn is_respelled(entry: ClientEntry<'_>) -> bool {
     !entry.raw_key().ends_with(entry.key)
 }
 
 /// Whether the settings are a YAML or JSON map that an application can pass to a client as it is.
-fn is_map_with_kafka_names(document: &Document) -> bool {
+fn is_map_with_kafka_names(document: &Client) -> bool {
     let is_nested_map =
-        document.client().is_some_and(|client| client.inference == Some(Inference::CustomMap));
-    let is_flat_map = document.source_kind(None) == Some("yaml") && document.client_kind().is_none();
+        document.layered().is_some_and(|client| client.inference == Some(Inference::CustomMap));
+    let is_flat_map = document.source_kind() == Some("yaml") && document.client_kind().is_none();
     (is_nested_map || is_flat_map) && !document.entries().any(is_respelled)
 }
 
 /// Whether an application-defined property has a value, such as `EVERY_REPLICA`, that code probably
 /// translates. Likely typos are excluded.
 pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let is_custom_value = |entry: Entry<'_>| {
+    let is_custom_value = |entry: ClientEntry<'_>| {
         let accepted: &[&str] = match entry.key {
             name if name.ends_with(key::ACKS.name()) => &["all"],
             name if name.ends_with(key::ISOLATION_LEVEL.name()) => &["read_committed", "read_uncommitted"],
@@ -175,7 +179,7 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
 
 /// Whether a finding is about a TLS name that one of the client's own `security.providers` may support.
 pub(super) fn own_provider_may_support_the_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let registers_provider = |entry: Entry<'_>| {
+    let registers_provider = |entry: ClientEntry<'_>| {
         input.keys[entry.index] == Some(key::SECURITY_PROVIDERS)
             && !java_trim(entry.marked_value()).is_empty()
     };
@@ -212,7 +216,8 @@ pub(super) fn framework_runs_the_poll_loop(input: &RuleInput<'_>, finding: &Find
 
 /// Whether the rule is about group membership, but the consumer assigns partitions itself, as a Flink source does.
 pub(super) fn consumer_joins_no_group(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let code = input.document.client().filter(|client| client.code.call.is_some()).map(|client| &client.file);
+    let code =
+        input.document.layered().filter(|client| client.code.call.is_some()).map(|client| &client.file);
     let only_assigns =
         || code.is_some_and(|file| file.contains_any(&[".assign("]) && !file.contains_any(&["subscribe"]));
     PolicyFlag::GroupMember.applies_to(finding)
@@ -228,7 +233,7 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
     }
 
     let sends = input.role == Role::Streams
-        || input.document.client().is_some_and(|client| client.code.is_used_to_send);
+        || input.document.layered().is_some_and(|client| client.code.is_used_to_send);
     let is_essential = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends);
     let is_expected_with_addresses =
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
@@ -298,7 +303,8 @@ pub(super) fn role_is_a_guess(input: &RuleInput<'_>, finding: &Finding) -> bool 
 pub(super) fn environment_may_override(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let document = input.document;
     // Code may build its own client from the application's properties.
-    let is_property = |entry: Entry<'_>| entry.setting().is_some_and(|setting| setting.provenance.is_some());
+    let is_property =
+        |entry: ClientEntry<'_>| entry.setting().is_some_and(|setting| setting.provenance.is_some());
     (input.is_application() || entries(finding, document).any(is_property))
         && (PolicyFlag::ExpectedWithAddresses.applies_to(finding)
             || entries(finding, document).any(uses_default)
@@ -307,9 +313,9 @@ pub(super) fn environment_may_override(input: &RuleInput<'_>, finding: &Finding)
 
 /// Whether the finding points at a property outside the client's settings that a placeholder or an import
 /// could override.
-fn points_at_overridable_property(finding: &Finding, document: &Document) -> bool {
+fn points_at_overridable_property(finding: &Finding, document: &Client) -> bool {
     let is_open =
-        document.client().is_some_and(|client| client.layers.last().is_some_and(|top| top.open.is_some()));
+        document.layered().is_some_and(|client| client.layers.last().is_some_and(|top| top.open.is_some()));
     !finding.keys.is_empty()
         && entries(finding, document).next().is_none()
         && finding.span.is_some_and(|span| is_open || document.text(span).contains("${"))
@@ -332,10 +338,11 @@ pub(super) fn ignored_setting_is_redundant(input: &RuleInput<'_>, finding: &Find
 /// Registry.
 pub(super) fn schema_registry_url_is_unused(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let classes = || {
-        let is_class = |entry: &Entry<'_>| entry.key.ends_with("serializer") || entry.key.ends_with("serde");
+        let is_class =
+            |entry: &ClientEntry<'_>| entry.key.ends_with("serializer") || entry.key.ends_with("serde");
         input.document.entries().filter(is_class)
     };
-    let is_plain = |entry: Entry<'_>| {
+    let is_plain = |entry: ClientEntry<'_>| {
         let packages = ["org.apache.kafka.", "org.springframework.kafka.support.serializer.J"];
         packages.iter().any(|package| java_trim(entry.marked_value()).starts_with(package))
     };
@@ -346,18 +353,18 @@ pub(super) fn schema_registry_url_is_unused(input: &RuleInput<'_>, finding: &Fin
 
 /// Whether the conditions of a bean keep the client from being created under its profiles. It then has no row either.
 pub(super) fn client_is_switched_off(input: &RuleInput<'_>, _: &Finding) -> bool {
-    input.document.client().is_some_and(|client| client.application.profiles.is_switched_off)
+    input.document.layered().is_some_and(|client| client.application.profiles.is_switched_off)
 }
 
 pub(super) fn client_has_started(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.outcome == Outcome::RefusesToStart
-        && input.document.client().is_some_and(|client| client.has_started)
+        && input.document.layered().is_some_and(|client| client.has_started)
 }
 
 /// Whether an ignored setting may just be a default, since a client's log also prints settings that were not
 /// set.
 pub(super) fn ignored_value_may_be_a_default(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if input.document.client().is_none() || !matches!(finding.outcome, Outcome::Ignored | Outcome::Hygiene) {
+    if input.document.layered().is_none() || !matches!(finding.outcome, Outcome::Ignored | Outcome::Hygiene) {
         return false;
     }
     let setting = entries(finding, input.document).next().and_then(|entry| entry.setting());
@@ -372,11 +379,11 @@ pub(super) fn application_reads_the_property(input: &RuleInput<'_>, finding: &Fi
 
 /// Whether a finding is about a name under a declared prefix whose keys the application passes on one by one.
 pub(super) fn application_translates_the_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let is_unknown = |entry: Entry<'_>| input.keys[entry.index].is_none();
+    let is_unknown = |entry: ClientEntry<'_>| input.keys[entry.index].is_none();
     let is_ignored_as_unknown = || {
         finding.outcome == Outcome::Ignored && entries(finding, input.document).next().is_some_and(is_unknown)
     };
-    input.document.client().is_some_and(|client| client.has_translated_names)
+    input.document.layered().is_some_and(|client| client.has_translated_names)
         && (PolicyFlag::MisnamedKey.applies_to(finding) || is_ignored_as_unknown())
 }
 
@@ -408,12 +415,12 @@ pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Fin
 pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let document = input.document;
     if finding.rule == rule_id::JAAS_CONFIG_MISSING
-        && document.client().is_some_and(|client| client.code.has_guarded_login)
+        && document.layered().is_some_and(|client| client.code.has_guarded_login)
     {
         return true;
     }
     let tested = tested_keys(finding).filter_map(|key| document.last(key.name()));
-    document.client().is_some()
+    document.layered().is_some()
         && entries(finding, document)
             .chain(tested)
             .filter_map(|entry| entry.setting())
@@ -426,7 +433,7 @@ pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &
     let is_set = || finding.keys.first().is_some_and(|key| entry(input.document, key).is_some());
     let is_written = || finding.span.is_some() || entries(finding, input.document).next().is_some();
     assumes_overridable_key_is_unset(input, finding)
-        && !(input.document.client().is_some_and(|client| client.application.lacks_only_module)
+        && !(input.document.layered().is_some_and(|client| client.application.lacks_only_module)
             && is_written())
         && !(PolicyFlag::SingleCause.applies_to(finding) && is_set() && !is_replaced_factory(input))
 }
@@ -437,12 +444,12 @@ fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
     Host::of(input.document) == Some(Host::Spring)
         && input
             .document
-            .client()
+            .layered()
             .is_some_and(|client| client.role.is_none() && client.application.id.is_none())
 }
 
 pub(super) fn unread_config_may_set_intended_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    input.document.client().is_some_and(|client| {
+    input.document.layered().is_some_and(|client| {
         client.is_open()
             && !client.application.lacks_only_module
             && PolicyFlag::MisnamedKey.applies_to(finding)
@@ -452,7 +459,7 @@ pub(super) fn unread_config_may_set_intended_key(input: &RuleInput<'_>, finding:
 /// Whether the start script of an unknown image may interpret the environment variable, or replace a broker's
 /// settings.
 pub(super) fn start_script_may_read_the_variable(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    input.document.client().is_some_and(|client| {
+    input.document.layered().is_some_and(|client| {
         let is_broker = client.metadata.reader == Some(ClientKind::Broker);
         client.deployment.has_unknown_image && (is_broker || PolicyFlag::MisnamedKey.applies_to(finding))
     })
@@ -466,8 +473,7 @@ pub(super) fn another_file_disables_the_feature(input: &RuleInput<'_>, finding: 
     };
     let document = input.document;
     let switches = rule.when.iter().filter_map(|(key, _)| document.last(key.key()?.name()));
-    let mut overriding =
-        switches.filter(|switch| switch.setting().is_some() && document.profile(None).is_some());
+    let mut overriding = switches.filter(|switch| switch.setting().is_some() && document.profile().is_some());
     finding.outcome == Outcome::Ignored
         && overriding.any(|switch| {
             switch.source().name() == document.source().name()
@@ -492,18 +498,18 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
     }
 
     let document = input.document;
-    let is_login = |entry: Entry<'_>| match entry.known_value() {
+    let is_login = |entry: ClientEntry<'_>| match entry.known_value() {
         Some(text) if entry.key.ends_with("jaas.config") => text.contains("Module") || text.contains("${"),
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
     };
 
     let active = document
-        .client()
+        .layered()
         .into_iter()
         .flat_map(|client| &client.application.profiles.active)
         .map(String::as_str);
     let profiles: Vec<_> =
-        active.chain(document.profile(None).into_iter().flat_map(|list| list.split(','))).collect();
+        active.chain(document.profile().into_iter().flat_map(|list| list.split(','))).collect();
     let has_only_early_profiles =
         !profiles.is_empty() && profiles.iter().all(|name| Stage::preferring_production(name).is_early());
     let is_file_of_early_stage = !is_source_code(document.source().name()) && input.path_stage.is_early();
@@ -521,7 +527,7 @@ pub(super) fn value_is_a_fallback(input: &RuleInput<'_>, finding: &Finding) -> b
 pub(super) fn mixes_exclusive_branches(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let tested = tested_keys(finding).filter_map(|key| input.document.last(key.name()));
     let is_read =
-        |entry: &Entry<'_>| input.views.iter().any(|view| view.key_for_entry(entry.index).is_some());
+        |entry: &ClientEntry<'_>| input.views.iter().any(|view| view.key_for_entry(entry.index).is_some());
     let mut involved = entries(finding, input.document).chain(tested).filter(is_read);
     involved.next().is_some_and(|first| involved.any(|other| are_exclusive(first, other)))
 }
@@ -533,7 +539,7 @@ pub(super) fn mixes_fallback_and_branch_values(input: &RuleInput<'_>, finding: &
         let mut settings = entries(finding, input.document).filter_map(|entry| entry.setting());
         settings.any(|setting| setting.variation == Some(variation))
     };
-    input.document.client().is_some() && has(BranchVariation::Fallback) && has(BranchVariation::Branch)
+    input.document.layered().is_some() && has(BranchVariation::Fallback) && has(BranchVariation::Branch)
 }
 
 /// Whether a finding assumes that listeners read their own application's records, but its code sends only to
@@ -543,8 +549,8 @@ pub(super) fn pair_uses_different_topics(
     other: &RuleInput<'_>,
     finding: &Finding,
 ) -> bool {
-    let Some(consumer) = subject.document.client() else { return false };
-    let Some(producer) = other.document.client() else { return false };
+    let Some(consumer) = subject.document.layered() else { return false };
+    let Some(producer) = other.document.layered() else { return false };
 
     // A binding's topic is not in the code.
     let is_binding = producer.name.is_some() && producer.code.call.is_none();

@@ -4,9 +4,8 @@ use crate::{
     analysis::finding::RemainingStep,
     base::version::Family,
     input::{
-        client::{FrameworkCommits, LayeredClient, MANUAL_ACK_MODES},
+        client::{Client, ClientEntry, FrameworkCommits, Host, LayeredClient, MANUAL_ACK_MODES},
         config_source::relaxed_name,
-        document::{Document, Entry, Host},
         reader::is_source_code,
         spring::ACK_MODE,
     },
@@ -16,11 +15,11 @@ use crate::{
 /// and Connect need nothing, and are not passed to this.
 ///
 /// Only a poll loop is told to call its consumer. In a record listener, `commitSync` commits the rest of the poll too.
-pub(crate) fn step_to_commit(consumer: &Document) -> Option<RemainingStep> {
+pub(crate) fn step_to_commit(consumer: &Client) -> Option<RemainingStep> {
     if consumer.family() != Family::Java {
         return Some(RemainingStep::CommitInOtherLoop);
     }
-    let Some(client) = consumer.client() else { return Some(RemainingStep::CommitInJavaLoop) };
+    let Some(client) = consumer.layered() else { return Some(RemainingStep::CommitInJavaLoop) };
 
     let step = match (Host::of(consumer), client.commits.by_framework) {
         (Some(Host::Spring), _) if !has_listener_container(client) => {
@@ -55,15 +54,15 @@ pub(super) fn is_created_by_factory_call(client: &LayeredClient) -> bool {
     client.name.as_ref().is_some_and(|name| name.ends_with("createConsumer"))
 }
 
-pub(super) fn has_manual_ack_mode(document: &Document) -> bool {
+pub(super) fn has_manual_ack_mode(document: &Client) -> bool {
     document.last(ACK_MODE).is_some_and(is_manual_ack_mode)
 }
 
-pub(crate) fn is_manual_ack_mode(mode: Entry<'_>) -> bool {
+pub(crate) fn is_manual_ack_mode(mode: ClientEntry<'_>) -> bool {
     MANUAL_ACK_MODES.contains(&&*relaxed_name(mode.trimmed_marked_value()))
 }
 
 /// Whether a HOCON block is that of Alpakka or Pekko. Any other block is only inferred to be a client.
-fn is_of_stream_library(consumer: &Document, client: &LayeredClient) -> bool {
-    consumer.source_kind(None) == Some("hocon") && client.inference.is_none()
+fn is_of_stream_library(consumer: &Client, client: &LayeredClient) -> bool {
+    consumer.source_kind() == Some("hocon") && client.inference.is_none()
 }

@@ -7,7 +7,8 @@ use crate::{
     analysis::finding::RemainingStep,
     base::source::Source,
     input::{
-        document::{ClientKind, Document, Host},
+        client::{Client, Host, ParsedFile},
+        document::ClientKind,
         evidence::without_comments,
     },
     kafka::Role,
@@ -21,15 +22,15 @@ const SEND_OFFSETS: &str = "sendoffsetstotransaction";
 /// One client, and the file that it is listed under.
 #[derive(Clone, Copy)]
 pub(crate) struct ClientPart<'a> {
-    pub(crate) part: &'a Document,
-    pub(crate) file: &'a Document,
+    pub(crate) part: &'a Client,
+    pub(crate) file: &'a ParsedFile,
 }
 
 impl ClientPart<'_> {
     /// Whether the client is known to commit offsets without auto-commit. Returns `None` if it is not a consumer, or if
     /// only its settings are visible and not the code that uses it.
     pub(super) fn commits_offsets(self) -> Option<bool> {
-        let client = self.part.client()?;
+        let client = self.part.layered()?;
         if !self.may_consume() {
             return None;
         }
@@ -51,12 +52,12 @@ impl ClientPart<'_> {
 
     /// Whether the file that creates this consumer is seen to send offsets in a transaction.
     pub(super) fn sends_offsets(self) -> bool {
-        self.part.client().is_some_and(|client| normalized_code(&client.file).contains(SEND_OFFSETS))
+        self.part.layered().is_some_and(|client| normalized_code(&client.file).contains(SEND_OFFSETS))
     }
 
     /// Whether the file that creates this producer is seen to begin transactions.
     pub(super) fn sends_in_transactions(self) -> bool {
-        let Some(client) = self.part.client().filter(|client| client.code.call.is_some()) else {
+        let Some(client) = self.part.layered().filter(|client| client.code.call.is_some()) else {
             return false;
         };
         may_have_role(self.part, Role::Producer)
@@ -70,14 +71,14 @@ impl ClientPart<'_> {
 
     /// Whether no other construction in the file has this role. A call cannot be assigned to one of several.
     fn is_alone_in_file(self, role: Role) -> bool {
-        let site = self.part.client().and_then(|client| client.site);
+        let site = self.part.layered().and_then(|client| client.site);
         let peers = self.file.parts().iter().filter(|part| may_have_role(part, role));
-        peers.filter_map(Document::client).all(|other| other.site == site)
+        peers.filter_map(Client::layered).all(|other| other.site == site)
     }
 }
 
-fn may_have_role(part: &Document, role: Role) -> bool {
-    if let Some(client_role) = part.client().and_then(|client| client.role) {
+fn may_have_role(part: &Client, role: Role) -> bool {
+    if let Some(client_role) = part.layered().and_then(|client| client.role) {
         return client_role == role;
     }
     let kind = if role == Role::Producer { ClientKind::Producer } else { ClientKind::Consumer };

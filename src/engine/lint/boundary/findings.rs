@@ -12,7 +12,7 @@ use crate::{
         load::inventory::Inventory,
         rules::{assumptions::Assumptions, context::Context},
     },
-    input::{client::EvidenceLevel, document::Host},
+    input::client::{EvidenceLevel, Host},
     kafka::{DeliveryGuarantee::ReadCommitted, key},
 };
 
@@ -116,7 +116,7 @@ impl<'a> ReaderFindings<'a> {
     fn move_defaults_to_base_environment(&mut self) {
         let is_base = |id: &&ClientId| {
             let part = id.document(&self.inventory.files);
-            part.profile(None).is_none() && part.identity().container.is_none()
+            part.profile().is_none() && part.identity().container.is_none()
         };
         for clients in self.with_default.values() {
             let Some(base) = clients.iter().find(is_base) else { continue };
@@ -137,7 +137,7 @@ impl<'a> ReaderFindings<'a> {
         let mut repeats = Vec::new();
         for (id, in_code) in &self.by_client {
             let part = id.document(files);
-            let Some(client) = part.client().filter(|client| client.code.call.is_some()) else { continue };
+            let Some(client) = part.layered().filter(|client| client.code.call.is_some()) else { continue };
             let layers = client.layers.iter().filter_map(|layer| layer.document.as_ref());
             let loaded_files = layers.filter_map(|layer| self.inventory.index_of(layer.source()));
 

@@ -87,7 +87,7 @@ impl<'a> WriterTest<'a> {
         for &row in producers {
             let Some(id) = clients_of(row, self.inventory).next() else { continue };
             let producer = &self.participants(id)[0];
-            let is_of_plain_file = match producer.document.client() {
+            let is_of_plain_file = match producer.document.layered() {
                 Some(client) if row.call.is_some() => !has_no_id(row) && client.loads(source.name()),
                 _ => producer.has_plain_files(),
             };
@@ -105,7 +105,7 @@ impl<'a> WriterTest<'a> {
     /// Returns the producer or its framework, and then the worker of a connector.
     pub(super) fn participants(&self, id: ClientId) -> Vec<Participant> {
         let files = &self.inventory.files;
-        let config = |id: ClientId| (Arc::clone(&files[id.file].task), id.document(files).shared_copy());
+        let config = |id: ClientId| (Arc::clone(&files[id.file].task), id.document(files).clone());
         let worker = self.workers.get(&id).copied().map(config);
         participants_of(&files[id.file].client(id).classification.roles(), &config(id), worker.as_ref())
     }

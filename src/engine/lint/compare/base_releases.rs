@@ -3,8 +3,10 @@
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use crate::{
-    base::source::{Source, normalize_path},
-    base::vfs::{Disk, FileSystem, Memory},
+    base::{
+        source::{Source, normalize_path},
+        vfs::{Disk, FileSystem, Memory},
+    },
     engine::lint::{
         Error, NoNotices,
         request::{
@@ -16,8 +18,7 @@ use crate::{
             task::Task,
         },
     },
-    input::document::Document,
-    input::reader::read,
+    input::{client::ParsedFile, reader::read},
     workspace::git::{Revision, Snapshot, WorkTree},
 };
 
@@ -67,7 +68,7 @@ impl BaseReleases {
     pub fn old_and_new_releases(
         &self,
         task: &Task,
-        document: &Document,
+        document: &ParsedFile,
     ) -> Result<[ReleaseSelection; 2], Error> {
         let now = absolute_path(&task.input, &self.working_dir);
         let previous = self.renamed.get(&now).unwrap_or(&now);
@@ -76,8 +77,10 @@ impl BaseReleases {
         let old = self.files.read(previous).ok().map(|bytes| Source::new(input.shown, bytes));
         self.files.verify()?;
 
-        let declared =
-            [old.map(|old| applied.releases_for(&read(old))), Some(task.applied.releases_for(document))];
+        let declared = [
+            old.map(|old| applied.releases_for_file(&read(old))),
+            Some(task.applied.releases_for_file(document)),
+        ];
         Ok(match declared {
             [Some(previous), Some(now)]
                 if [&previous, &now]

@@ -87,7 +87,9 @@ pub(super) fn gained_settings(files: &[ChangedFile]) -> HashMap<String, String> 
         let file = source.clone().filter(|source| source.name().ends_with(".properties")).map(reader::parse);
         file.iter()
             .flat_map(|file| {
-                file.entries().map(|entry| format!("{}={}", entry.key, entry.marked_value().trim()))
+                file.document()
+                    .entries()
+                    .map(|entry| format!("{}={}", entry.key, entry.marked_value().trim()))
             })
             .collect()
     };

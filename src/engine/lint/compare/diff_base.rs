@@ -219,7 +219,7 @@ fn check_removed_applications(
     let mut removed = BTreeMap::<_, BTreeSet<_>>::new();
     let mut empty_files = Vec::new();
     for part in old.pass.run.report.files.iter().flat_map(|file| file.document.parts()) {
-        let Some(client) = part.client() else { continue };
+        let Some(client) = part.layered() else { continue };
         let Some(name) = &client.application.served_name else { continue };
         let service = &part.identity().service;
         if !kept.contains(service) && !exists(client.file.name()) {

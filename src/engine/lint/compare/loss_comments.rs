@@ -2,18 +2,20 @@
 
 use super::old_files::OldFiles;
 use crate::{
-    analysis::rule::Rule,
     analysis::{
         finding::{FileId, Finding, Outcome},
         rule::{
+            Rule,
             definition::{Argument, SuppressionRule, Variant},
             engine_finding, intended_key,
             message::Details,
         },
         suppress::{self, Suppressed, SuppressedBy},
     },
-    base::rule_id,
-    base::source::{Source, Span},
+    base::{
+        rule_id,
+        source::{Source, Span},
+    },
     input::{document::Document, evidence::squash},
     kafka::{DeliveryGuarantee, DeliveryUse, KeyId, delivery_name_endings},
 };

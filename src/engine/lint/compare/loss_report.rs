@@ -138,9 +138,10 @@ impl<'a> LossReport<'a> {
     pub(super) fn file_accepting_losses(&self, row: &ListedClient, old: &OldFiles<'_>) -> Option<FileId> {
         let accepts = |file: &FileId| {
             let document = &self.pass.run.report.file(*file).document;
-            let expired = expired_comments(document.source(), suppress::loss_comments(document), old, &[]);
+            let expired =
+                expired_comments(document.source(), suppress::loss_comments(document.document()), old, &[]);
             let loss = vec![any_loss_in(*file)];
-            let (reported, _) = suppress::silence_except(document, *file, loss, &expired.comments);
+            let (reported, _) = suppress::silence_except(document.document(), *file, loss, &expired.comments);
             reported.is_empty()
         };
         let own_files = row.declared.iter().flat_map(|client| client.own_files().rev());
@@ -207,7 +208,7 @@ impl<'a> LossReport<'a> {
         let source = document.source();
         let span = (line..=source.line_count()).chain((1..line).rev()).find_map(|line| {
             if !is_source_code(source.file_name()) {
-                return document.entry_on(line).map(|entry| entry.span());
+                return document.document().entry_on(line).map(|entry| entry.span());
             }
             // Blank lines and comments are skipped.
             let span = source.line_span(line)?;
@@ -272,7 +273,7 @@ impl<'a> LossReport<'a> {
         let file = self.pass.run.report.file(finding.file);
         if file.allows_comments {
             finding.advice.exception =
-                Some(suppress::describe_comment(&file.document, finding.span, &[finding.rule]));
+                Some(suppress::describe_comment(file.document.document(), finding.span, &[finding.rule]));
         }
         self.add_with_own_help(finding, rows);
     }
@@ -309,8 +310,12 @@ impl<'a> LossReport<'a> {
             let mut losses = by_file.remove(&id).unwrap_or_default();
 
             // A comment that the base already had excuses nothing. It is reported once its file changes.
-            let expired =
-                expired_comments(document.source(), suppress::loss_comments(&document), old, &removed);
+            let expired = expired_comments(
+                document.source(),
+                suppress::loss_comments(document.document()),
+                old,
+                &removed,
+            );
             if expired.is_file_changed {
                 losses.extend(expired.comments.iter().map(|span| (unneeded_comment(id, *span), None)));
             }
@@ -336,16 +341,20 @@ impl<'a> LossReport<'a> {
             let (moves, others): (Vec<_>, Vec<_>) =
                 findings.into_iter().partition(|finding| finding.rule == rule_id::CLIENT_RELEASE_UNKNOWN);
             let (mut reported, mut suppressed) =
-                suppress::silence_except(&document, id, others, &expired.comments);
+                suppress::silence_except(document.document(), id, others, &expired.comments);
             if !moves.is_empty() {
-                let old_comments =
-                    expired_comments(document.source(), suppress::all_comments(&document), old, &removed);
+                let old_comments = expired_comments(
+                    document.source(),
+                    suppress::all_comments(document.document()),
+                    old,
+                    &removed,
+                );
                 let (moves, accepted_moves) =
-                    suppress::silence_except(&document, id, moves, &old_comments.comments);
+                    suppress::silence_except(document.document(), id, moves, &old_comments.comments);
                 reported.extend(moves);
                 suppressed.extend(accepted_moves);
             }
-            let accepted = newly_accepted((id, &document), &run.report.suppressed, old, &removed);
+            let accepted = newly_accepted((id, document.document()), &run.report.suppressed, old, &removed);
             run.report.suppressed.extend(suppressed);
 
             // A new comment for another rule also excuses the losses that the same setting causes.

@@ -8,7 +8,7 @@ use crate::{
         report::Report,
     },
     base::source::Source,
-    input::document::SourceMap,
+    input::client::SourceMap,
 };
 
 /// Finds the errors in `after` that are not in `before`. Returns a map from file name to rule id, which also

@@ -15,15 +15,15 @@ use crate::{
         pass::{fixed_file::write, run::Pass},
     },
     input::{
-        client::DeclaredClient,
-        document::{Document, Entry, NewEntry},
+        client::{Client, DeclaredClient},
+        document::{Entry, NewEntry},
         reader,
     },
     kafka::is_public_setting,
 };
 
 /// A declared client with its last own file and its settings.
-type Loader<'a> = (FileId, &'a Document, &'a DeclaredClient);
+type Loader<'a> = (FileId, &'a Client, &'a DeclaredClient);
 
 /// The declared clients that load each file of a report.
 struct Loaders<'a> {
@@ -106,7 +106,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
     let mut copies = BTreeMap::<_, BTreeMap<_, _>>::new();
     for finding in report.findings.iter().filter(|finding| Rule::reports_requirement(finding.rule)) {
         let Some(line) =
-            finding.span.and_then(|span| report.file(finding.file).document.entry_at(span.start))
+            finding.span.and_then(|span| report.file(finding.file).document.document().entry_at(span.start))
         else {
             continue;
         };
@@ -137,8 +137,9 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
         let append = |text: Source, line: &Entry<'_>| {
             let (key, value) = (line.key, line.known_value()?);
             let document = reader::read(text.clone());
-            let change =
-                document.with_entry(document.entries().last(), NewEntry { key, value, because: "" })?;
+            let change = document
+                .document()
+                .with_entry(document.document().entries().last(), NewEntry { key, value, because: "" })?;
             Some(Source::new(text.name(), apply_edits(&text, &[Edit::of(file, change)])?))
         };
         let Some(after) = lines.values().try_fold(source.clone(), append) else { continue };

@@ -4,11 +4,12 @@ use std::{collections::HashSet, io, path::Path};
 
 use super::shared_lines::{findings_to_comment, repeat_deciding_lines};
 use crate::{
-    analysis::finding::{Edit, FileId, Finding},
-    analysis::fix::{apply_edits, encode_edit_text, verify_comments},
-    analysis::report::Report,
-    base::source::Source,
-    base::text::pluralize,
+    analysis::{
+        finding::{Edit, FileId, Finding},
+        fix::{apply_edits, encode_edit_text, verify_comments},
+        report::Report,
+    },
+    base::{source::Source, text::pluralize},
     engine::lint::{
         Error, Notices,
         pass::{
@@ -17,15 +18,14 @@ use crate::{
         },
         request::{file_request::FileRequest, files::InputSource},
     },
-    input::document::Document,
-    input::reader,
+    input::{client::ParsedFile, reader},
     workspace::project::ProjectError,
 };
 
 /// The findings of one file, and the comments that should suppress them.
 struct Plan<'a> {
     id: FileId,
-    document: &'a Document,
+    document: &'a ParsedFile,
     findings: Vec<Finding>,
     edits: Vec<Edit>,
     /// Whether the planned edits passed verification together, and not only in parts.
@@ -136,7 +136,7 @@ pub(crate) fn reject_if_forbidden(run: &Run, request: &FileRequest) -> Result<()
     Err(ProjectError { place: project.layers[0].shown.to_string(), message }.into())
 }
 
-fn are_harmless(document: &Document, edits: &[Edit]) -> bool {
+fn are_harmless(document: &ParsedFile, edits: &[Edit]) -> bool {
     let source = document.source();
     apply_edits(source, edits).is_some_and(|bytes| {
         let after = reader::read(Source::new(source.name(), bytes));
@@ -145,7 +145,7 @@ fn are_harmless(document: &Document, edits: &[Edit]) -> bool {
 }
 
 /// Halves a list of comments that fails verification, and returns the parts that pass.
-fn harmless_parts(document: &Document, edits: &[Edit]) -> Vec<Edit> {
+fn harmless_parts(document: &ParsedFile, edits: &[Edit]) -> Vec<Edit> {
     let keep = |half: &[Edit]| {
         if are_harmless(document, half) { half.to_vec() } else { harmless_parts(document, half) }
     };

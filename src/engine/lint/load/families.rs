@@ -5,27 +5,31 @@
 
 use crate::{
     base::version::Family,
-    engine::lint::request::release_spec::ReleaseSpec,
     engine::lint::request::{
         applied::{FileLibrary, ReleaseOrigin},
         lookup::Lookup,
+        release_spec::ReleaseSpec,
         task::Task,
     },
-    input::assembly::Files,
-    input::client::{ClientLibrary, Inference, LayeredClient, ReleaseSource, attach},
-    input::document::{DeclaredReleases, Document},
+    input::{
+        assembly::Files,
+        client::{Client, ClientLibrary, Inference, LayeredClient, ParsedFile, ReleaseSource, attach},
+        document::DeclaredReleases,
+    },
     model::family::FamilyHints,
-    workspace::build_files::bindings::{SelectedRelease, release_of},
-    workspace::project::SettingSource,
+    workspace::{
+        build_files::bindings::{SelectedRelease, release_of},
+        project::SettingSource,
+    },
 };
 
 /// Returns the document with its non-Java clients attached as parts, or `None` if it has none.
 pub(super) fn assign_families(
-    document: &Document,
+    document: &ParsedFile,
     task: &Task,
     lookup: &Lookup,
     files: &Files,
-) -> Option<Document> {
+) -> Option<ParsedFile> {
     let applied = &task.applied;
     let spec = &applied.settings.client;
     let requested = applied.requested_releases();
@@ -59,11 +63,11 @@ pub(super) fn assign_families(
     // In source code, the import determines the family.
     if document.non_java_clients().next().is_some() {
         let mut clients: Vec<LayeredClient> =
-            document.parts().iter().filter_map(Document::client).cloned().collect();
+            document.parts().iter().filter_map(Client::layered).cloned().collect();
         for client in &mut clients {
             finish(client);
         }
-        return Some(attach(document.shared_copy().copy(), clients));
+        return Some(attach(document.with_parts(Vec::new()), clients));
     }
 
     if applied.library != FileLibrary::ByContents {

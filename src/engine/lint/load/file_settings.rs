@@ -10,8 +10,8 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::DeclaredClient,
-        document::{ClientKind, Document},
+        client::{Client, DeclaredClient, ParsedFile},
+        document::ClientKind,
         flink::connector::runs_on_connector_of_cluster,
     },
     kafka::Role,
@@ -19,14 +19,14 @@ use crate::{
 };
 
 /// A file with the clients that are listed under it.
-pub(super) struct ParsedFile<'a> {
+pub(super) struct NewFile<'a> {
     pub(super) input: &'a Input,
-    pub(super) document: &'a Document,
+    pub(super) document: &'a ParsedFile,
     pub(super) classification: &'a Classification,
     pub(super) is_requested: bool,
 }
 
-impl ParsedFile<'_> {
+impl NewFile<'_> {
     /// Returns the settings of the project, corrected by what the file shows about its clients.
     pub(super) fn settings(
         &self,
@@ -61,7 +61,7 @@ impl ParsedFile<'_> {
         if library != applied.library {
             Arc::make_mut(&mut applied).library = library;
         }
-        if classification.kind.is_client() && may_configure_streams(document, files) {
+        if classification.kind.is_client() && may_configure_streams(document.whole(), files) {
             Arc::make_mut(&mut applied).build.uses_streams = true;
         }
         Ok(applied)
@@ -73,13 +73,13 @@ impl ParsedFile<'_> {
         let undeclared = parts
             .iter()
             .filter(|part| part.release().is_none() && part.client_kind() != Some(ClientKind::Broker));
-        let modules = undeclared.map(|part| part.client()?.deployment.module.clone());
+        let modules = undeclared.map(|part| part.layered()?.deployment.module.clone());
 
         ReleaseClues {
             runs_outside_application: runs_outside_application(document, classification)
                 || runs_on_connector_of_cluster(document, files),
             has_only_brokers: classification.kind.role() == Some(Role::Broker),
-            implied: parts.iter().filter_map(|part| part.client()?.code.implied_release).max(),
+            implied: parts.iter().filter_map(|part| part.layered()?.code.implied_release).max(),
             deployed_modules: modules.collect::<Option<_>>().unwrap_or_default(),
             is_logged: logs::has_started_client(document),
         }
@@ -89,12 +89,12 @@ impl ParsedFile<'_> {
 /// Returns the settings of the declared clients whose last own file is `document`, if there are any. They are checked
 /// together, so only the own files that all of them load count.
 fn settings_of_declared_clients(
-    document: &Document,
+    document: &ParsedFile,
     lookup: &Lookup,
     files: &Files,
     notices: &mut dyn Notices,
 ) -> Result<Option<Arc<FileSettings>>, Error> {
-    let clients: Vec<&DeclaredClient> = document.parts().iter().filter_map(Document::declared).collect();
+    let clients: Vec<&DeclaredClient> = document.parts().iter().filter_map(Client::declared).collect();
     let Some(first) = clients.first() else { return Ok(None) };
     let common = first
         .own_files()
@@ -104,7 +104,7 @@ fn settings_of_declared_clients(
 }
 
 /// Whether a file configures only Connect workers, connectors or containerised brokers.
-fn runs_outside_application(document: &Document, classification: &Classification) -> bool {
+fn runs_outside_application(document: &ParsedFile, classification: &Classification) -> bool {
     classification.is_checked()
         && classification.roles().iter().all(|role| match role {
             Role::Connector | Role::ConnectWorker => true,

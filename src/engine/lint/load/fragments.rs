@@ -6,7 +6,7 @@
 use std::{collections::HashSet, path::Path, sync::Arc};
 
 use super::{
-    declared::stack::{locate_in_own_files, stack_files},
+    declared::stack::{finish_split_client, stack_files},
     families::assign_families,
     loaded::LoadedFile,
 };
@@ -14,8 +14,8 @@ use crate::{
     engine::lint::{parallel, request::lookup::Lookup},
     input::{
         assembly::Files,
-        client::attach,
-        document::{Bases, Document, Syntax},
+        client::{Bases, Client, ParsedFile, attach},
+        document::Syntax,
         layout::possible_bases,
     },
     kafka::{KeyId, Role, key},
@@ -36,7 +36,7 @@ pub(super) fn add_bases(
         parallel::map(candidates.collect(), |(index, file)| Some((index, bases_of(file, lookup, cache)?)));
 
     for (index, bases) in found.into_iter().flatten() {
-        files[index].document = Arc::new(files[index].document.copy().with_bases(bases));
+        Arc::make_mut(&mut files[index].document).set_bases(bases);
     }
 }
 
@@ -45,7 +45,7 @@ fn may_be_fragment(file: &LoadedFile, lookup: &Lookup) -> bool {
     let [client] = file.parts() else { return false };
     file.document.syntax() == Syntax::Properties
         && file.role_in_any_library(0).is_some_and(|role| can_be_layered(Kind::Role(role)))
-        && !client.client().is_some_and(|client| client.is_open() || client.has_code())
+        && !client.layered().is_some_and(|client| client.is_open() || client.has_code())
         && !file.is_claimed
         && !file.is_declared
         && !file.classification.is_prefixed
@@ -63,12 +63,12 @@ fn bases_of(file: &LoadedFile, lookup: &Lookup, cache: &Files) -> Option<Bases> 
     }
 
     let path = cache.path(file.document.source());
-    let has_own_address = has_address(&file.document);
+    let has_own_address = has_address(file.document.whole());
     let mut bases = Vec::new();
     for possible in possible_bases(&path, file.task.applied.project.root(&lookup.here), cache) {
         // Outside shared directories, two files with an address are two whole configurations.
         if let Some(base) = read_base(&possible.path, cache)
-            && (possible.is_shared || !has_own_address || !has_address(&base))
+            && (possible.is_shared || !has_own_address || !has_address(base.whole()))
         {
             bases.push(base);
         }
@@ -77,27 +77,26 @@ fn bases_of(file: &LoadedFile, lookup: &Lookup, cache: &Files) -> Option<Bases> 
         return None;
     }
 
-    let own = file.document.shared_copy();
-    let layers = bases.iter().map(|base| (&**base, false)).chain([(&*own, true)]);
-    let whole = stack_files(layers, &own, file.role_in_any_library(0), false);
+    let own = file.document.document();
+    let layers = bases.iter().map(|base| (base.document(), false)).chain([(own, true)]);
+    let whole = stack_files(layers, own, file.role_in_any_library(0), false);
     // A base may show that the client is not Java's.
-    let assigned = assign_families(&whole, &file.task, lookup, cache);
-    let mut client =
-        assigned.as_ref().map_or(&whole, |assigned| &assigned.parts_or_self()[0]).client()?.clone();
-    locate_in_own_files(&mut client, &whole);
+    let assigned = assign_families(&whole.clone().into(), &file.task, lookup, cache);
+    let mut client = assigned.as_ref().map_or(&whole, |assigned| &assigned.clients()[0]).layered()?.clone();
+    finish_split_client(&mut client, &whole);
 
     Some(Bases {
         files: bases.iter().map(|base| base.source().clone()).collect(),
-        may_be_replaced: has_own_address && bases.iter().any(|base| has_address(base)),
-        stacked: attach(own.copy(), vec![client]),
+        may_be_replaced: has_own_address && bases.iter().any(|base| has_address(base.whole())),
+        stacked: attach(own.clone(), vec![client]),
     })
 }
 
 /// Parses a file, unless it cannot be a layer of a plain client.
-fn read_base(path: &Path, cache: &Files) -> Option<Arc<Document>> {
-    struct Base(Option<Arc<Document>>);
+fn read_base(path: &Path, cache: &Files) -> Option<Arc<ParsedFile>> {
+    struct Base(Option<Arc<ParsedFile>>);
     let read = || {
-        let document = cache.document(path).ok()?;
+        let document = cache.parsed(path).ok()?;
         let kind = classify(&document).kind;
         let is_plain = document.syntax() == Syntax::Properties && document.parts().is_empty();
         // A few tuning keys, or those of librdkafka, do not make a file a client by itself.
@@ -107,7 +106,7 @@ fn read_base(path: &Path, cache: &Files) -> Option<Arc<Document>> {
     cache.cached(path, || Base(read())).0.clone()
 }
 
-fn has_address(file: &Document) -> bool {
+fn has_address(file: &Client) -> bool {
     let is_address = |name: &str| {
         KeyId::named_in_any_family(name).any(|named| named.java_or_self() == key::BOOTSTRAP_SERVERS)
     };

@@ -4,18 +4,18 @@ use crate::{
     base::source::normalize_path,
     input::{
         assembly::Files,
-        client::{ClientLayer, LayeredClient, UnreadSource, attach},
-        document::{Document, Entry, Syntax},
+        client::{Client, ClientLayer, LayeredClient, ParsedFile, UnreadSource, attach},
+        document::{Entry, Syntax},
     },
 };
 
 /// Returns the document with an open layer on each client that includes a file without being declared to load it.
-pub(super) fn open_includes(document: &Document, files: &Files) -> Option<Document> {
-    let is_plain = |part: &Document| {
+pub(super) fn open_includes(document: &ParsedFile, files: &Files) -> Option<ParsedFile> {
+    let is_plain = |part: &Client| {
         !part.is_part()
-            || part.client().is_some_and(|client| !client.has_code() && part.source_kind(None).is_none())
+            || part.layered().is_some_and(|client| !client.has_code() && part.source_kind().is_none())
     };
-    let parts = document.parts_or_self();
+    let parts = document.clients();
     if document.syntax() != Syntax::Properties || !parts.iter().all(is_plain) {
         return None;
     }
@@ -26,23 +26,23 @@ pub(super) fn open_includes(document: &Document, files: &Files) -> Option<Docume
     }
 
     let clients = parts.iter().zip(layers).map(|(part, layer)| {
-        let mut client = part
-            .client()
-            .cloned()
-            .unwrap_or_else(|| LayeredClient::of_files(document, vec![ClientLayer::of(document)]));
+        let mut client = part.layered().cloned().unwrap_or_else(|| {
+            LayeredClient::of_files(document.document(), vec![ClientLayer::of(document.document())])
+        });
         // Loaders differ in whether the included file or the including one wins.
         client.layers.extend(layer);
         client
     });
-    Some(attach(document.copy().with_each_part(|_| Vec::new()), clients.collect()))
+    Some(attach(document.with_parts(Vec::new()), clients.collect()))
 }
 
-fn unread_include(part: &Document, file: &Document, files: &Files) -> Option<ClientLayer> {
+fn unread_include(part: &Client, file: &ParsedFile, files: &Files) -> Option<ClientLayer> {
     let declared = part.declared().into_iter().flat_map(|client| &client.files);
     let paths: Vec<_> = declared.map(|declared| files.path(&declared.file)).collect();
-    let loaded: Vec<_> = paths.iter().filter_map(|path| files.document(path).ok()).collect();
+    let loaded: Vec<_> = paths.iter().filter_map(|path| files.parsed(path).ok()).collect();
 
-    let entries = loaded.iter().flat_map(|document| document.entries()).chain(file.entries());
+    let entries =
+        loaded.iter().flat_map(|document| document.document().entries()).chain(file.document().entries());
     let line = entries.filter(|entry| entry.key == "include").find(|entry| {
         let including = files.path(entry.source());
         let is_declared = |name: &str| {
@@ -68,11 +68,11 @@ fn included_keys(line: Entry<'_>, files: &Files) -> Option<Vec<String>> {
     let directory = files.path(line.source()).with_file_name("");
     let mut keys = Vec::new();
     for name in line.marked_value().split(',').map(str::trim) {
-        let included = files.document(&normalize_path(directory.join(name))).ok()?;
-        if included.last("include").is_some() {
+        let included = files.parsed(&normalize_path(directory.join(name))).ok()?;
+        if included.document().last("include").is_some() {
             return None;
         }
-        keys.extend(included.entries().map(|entry| entry.key.to_owned()));
+        keys.extend(included.document().entries().map(|entry| entry.key.to_owned()));
     }
     Some(keys)
 }

@@ -13,7 +13,7 @@ use super::{
     coverage,
     declared::assemble_declared,
     families,
-    file_settings::ParsedFile,
+    file_settings::NewFile,
     links,
     loaded::{Interest, LoadedFile},
     overrides::find_named_overrides,
@@ -35,7 +35,8 @@ use crate::{
     },
     input::{
         assembly::{AssembledFile, Files},
-        document::{Document, SourceMap, Syntax, unparsed_document},
+        client::{Client, ParsedFile, SourceMap},
+        document::{Syntax, unparsed_document},
         overlays::{files_used_by, templates_filled_by},
         reader,
     },
@@ -309,7 +310,7 @@ impl Inventory {
         }
 
         let interest = if request.covers(path) { Interest::Requested } else { Interest::Related };
-        let document = Arc::new(unparsed_document(&source, Syntax::Properties));
+        let document = Arc::new(ParsedFile::from(unparsed_document(&source, Syntax::Properties)));
         let classification = Classification { kind: Kind::NotKafka, ..classify(&document) };
         let parsed = ParsedInput {
             input,
@@ -368,7 +369,7 @@ impl Inventory {
 
         // A rendered file, and whatever uses it, also depends on the inputs that it replaces.
         for (index, file) in self.files.iter().enumerate() {
-            let Some(rendered) = self.renders.file(&file.document) else { continue };
+            let Some(rendered) = self.renders.file(file.document.source()) else { continue };
             let readers: Vec<usize> =
                 dependents.get(&index).into_iter().flatten().copied().chain([index]).collect();
             let inputs = rendered.render.inputs.iter().filter(|path| self.renders.replaced.contains(*path));
@@ -440,7 +441,7 @@ impl Inventory {
 
         let is_requested = interest == Interest::Requested;
         let parsed =
-            ParsedFile { input: &input, document: &document, classification: &classification, is_requested };
+            NewFile { input: &input, document: &document, classification: &classification, is_requested };
         let applied = parsed.settings(&request.lookup, &self.cache, notices)?;
         let task = Arc::new(Task { input, applied });
 
@@ -476,11 +477,11 @@ impl Inventory {
     /// parts.
     fn split_into_clients(
         &self,
-        document: &Document,
+        document: &ParsedFile,
         classification: &Classification,
         task: &Task,
         request: &FileRequest,
-    ) -> Option<Document> {
+    ) -> Option<ParsedFile> {
         if let Some(assigned) = families::assign_families(document, task, &request.lookup, &self.cache) {
             return Some(assigned);
         }
@@ -503,7 +504,7 @@ impl Inventory {
                 is_base(source)
                     || self.index_of(source).is_some_and(|at| self.files[at].interest == Interest::Requested)
             };
-            let clients = self.files[index].parts().iter().map(Document::client);
+            let clients = self.files[index].parts().iter().map(Client::layered);
             let affected = clients
                 .map(|client| is_in_base || client.is_some_and(|client| client.sources().any(is_requested)));
             self.files[index].affected = affected.collect();

@@ -8,8 +8,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::ClientLibrary,
-        document::Document,
+        client::{ClientLibrary, ParsedFile},
         layout::{has_jvm_build_file, module_of},
     },
     model::{
@@ -21,7 +20,7 @@ use crate::{
 
 /// Decides whether the project overrules the keys of a file.
 pub(super) fn library_of(
-    document: &Document,
+    document: &ParsedFile,
     classification: &Classification,
     applied: &FileSettings,
     lookup: &Lookup,
@@ -29,7 +28,7 @@ pub(super) fn library_of(
 ) -> FileLibrary {
     if !is_librdkafka_by_keys_alone(document, classification)
         || !names_only_java(applied)
-        || count_librdkafka_keys(document) > 1
+        || count_librdkafka_keys(document.whole()) > 1
     {
         return FileLibrary::ByContents;
     }

@@ -48,11 +48,10 @@ pub(crate) fn resolve(
             .collect();
         inherit_releases(&mut files[file], &releases);
 
-        let mut document = files[file].document.copy();
         for (connector, worker) in pairs_of_file {
-            document.set_worker(connector.part, worker.document(files).shared_copy());
+            let worker = worker.document(files).clone();
+            Arc::make_mut(&mut files[file].document).set_worker(connector.part, worker);
         }
-        files[file].document = Arc::new(document);
     }
 
     // A file that affects a worker also affects its connectors.
@@ -119,17 +118,14 @@ fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSele
         file.task = Arc::new(Task { input: file.task.input.clone(), applied: Arc::new(applied) });
     }
 
-    let mut indices = 0..;
-    file.document = Arc::new(file.document.copy().with_each_part(|part| {
-        let inherited = indices
-            .next()
-            .and_then(|index| releases.get(&index))
-            .filter(|release| release.from == ReleaseOrigin::File);
+    let mut parts = file.document.parts().to_vec();
+    for (index, part) in parts.iter_mut().enumerate() {
+        let inherited = releases.get(&index).filter(|release| release.from == ReleaseOrigin::File);
         let release = inherited
             .map(|worker| DeclaredReleases { releases: worker.clients, because: worker.because.to_string() });
-        match part.metadata().filter(|metadata| metadata.release.is_none()).cloned() {
-            Some(metadata) => vec![part.with_metadata(ClientMetadata { release, ..metadata })],
-            None => vec![part],
+        if let Some(metadata) = part.metadata().filter(|metadata| metadata.release.is_none()).cloned() {
+            *part = part.clone().with_metadata(ClientMetadata { release, ..metadata });
         }
-    }));
+    }
+    file.document = Arc::new(file.document.with_parts(parts));
 }

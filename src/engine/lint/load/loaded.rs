@@ -9,13 +9,13 @@ use std::{
 use crate::{
     analysis::{
         finding::{ClientId, FileId},
-        rule::{ClientPart, File},
+        rule::{ClassifiedClient, ClientPart, File},
     },
     base::version::Family,
     engine::lint::request::{applied::ReleaseOrigin, task::Task},
     input::{
-        client::LayeredClient,
-        document::{ClientIdentity, Document, Gap},
+        client::{Client, LayeredClient, ParsedFile},
+        document::{ClientIdentity, Gap},
         layout::is_properties,
     },
     kafka::Role,
@@ -27,7 +27,7 @@ use crate::{
 pub(crate) struct LoadedFile {
     pub(crate) task: Arc<Task>,
     /// The parsed file, whose parts are the clients listed under it.
-    pub(crate) document: Arc<Document>,
+    pub(crate) document: Arc<ParsedFile>,
     pub(crate) classification: Classification,
     pub(crate) interest: Interest,
     /// Whether an assembler uses the file's settings, so that the file is not a standalone client.
@@ -63,7 +63,7 @@ pub(crate) enum Interest {
 
 impl ClientId {
     /// Returns the part that holds this client's settings.
-    pub(crate) fn document(self, files: &[LoadedFile]) -> &Document {
+    pub(crate) fn document(self, files: &[LoadedFile]) -> &Client {
         files[self.file].part(self)
     }
 }
@@ -71,7 +71,7 @@ impl ClientId {
 impl LoadedFile {
     pub(crate) fn new_requested(
         task: Arc<Task>,
-        document: Arc<Document>,
+        document: Arc<ParsedFile>,
         classification: Classification,
     ) -> Self {
         let affected = vec![true; document.parts().len().max(1)];
@@ -106,12 +106,12 @@ impl LoadedFile {
     }
 
     /// Returns one document for each client of this file.
-    pub(crate) fn parts(&self) -> &[Document] {
-        self.document.parts_or_self()
+    pub(crate) fn parts(&self) -> &[Client] {
+        self.document.clients()
     }
 
     /// Returns the document of one of this file's clients.
-    pub(crate) fn part(&self, id: ClientId) -> &Document {
+    pub(crate) fn part(&self, id: ClientId) -> &Client {
         &self.parts()[id.part]
     }
 
@@ -122,13 +122,13 @@ impl LoadedFile {
 
     /// Returns the whole file as input for rules. `index` is its position among the loaded files.
     pub(crate) fn rule_input(&self, index: usize) -> File<'_> {
-        File { id: FileId(index), part: 0, document: &self.document, classification: &self.classification }
+        File { id: FileId(index), parsed: &self.document, classification: &self.classification }
     }
 
     /// Returns one of this file's clients as input for rules.
-    pub(crate) fn client(&self, id: ClientId) -> File<'_> {
+    pub(crate) fn client(&self, id: ClientId) -> ClassifiedClient<'_> {
         let classification = self.classification.parts.get(id.part).unwrap_or(&self.classification);
-        File { id: FileId(id.file), part: id.part, document: self.part(id), classification }
+        ClassifiedClient { id, client: self.part(id), classification }
     }
 
     /// Returns one of this file's clients together with the file.
@@ -169,14 +169,14 @@ pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (Cli
         loaded.parts().iter().enumerate().map(move |(part, document)| (ClientId { file, part }, document))
     });
     parts
-        .filter_map(|(id, part)| Some((id, part.client()?)))
+        .filter_map(|(id, part)| Some((id, part.layered()?)))
         .filter(|(_, client)| !client.is_test && !client.is_unused && !client.is_unattached())
 }
 
 /// Whether a client takes all of its settings from plain properties files, whichever library it uses.
-pub(crate) fn has_plain_files(client: &Document) -> bool {
+pub(crate) fn has_plain_files(client: &Client) -> bool {
     let is_of_other_library = client.family() != Family::Java
         && is_properties(client.source().file_name())
-        && client.client().is_some_and(|layered| layered.name.is_none());
+        && client.layered().is_some_and(|layered| layered.name.is_none());
     client.is_whole_file() || is_of_other_library
 }

@@ -6,7 +6,7 @@ use super::loaded::LoadedFile;
 use crate::{
     analysis::finding::ClientId,
     base::{sort::sorted_unique, source::Source},
-    input::document::Document,
+    input::client::Client,
     kafka::Role,
 };
 
@@ -21,7 +21,7 @@ impl<'a> LoaderIndex<'a> {
         let mut by_file = HashMap::<_, Vec<_>>::new();
         for (file, loaded) in files.iter().enumerate().filter(|(_, loaded)| loaded.has_clients()) {
             for (part, document) in loaded.parts().iter().enumerate() {
-                let Some(client) = document.client().filter(|client| client.is_in_main_code()) else {
+                let Some(client) = document.layered().filter(|client| client.is_in_main_code()) else {
                     continue;
                 };
                 for name in sorted_unique(client.whole_files().map(Source::name)) {
@@ -50,7 +50,7 @@ impl<'a> LoaderIndex<'a> {
         consumers.iter().copied().chain(in_code).collect()
     }
 
-    fn document(&self, id: ClientId) -> &'a Document {
+    fn document(&self, id: ClientId) -> &'a Client {
         id.document(self.files)
     }
 }

@@ -28,7 +28,7 @@ use crate::{
             task::Task,
         },
     },
-    input::{assembly::ProjectInfo as _, document::Document},
+    input::{assembly::ProjectInfo as _, client::Client},
     kafka::Role,
     model::classify::classify,
     workspace::{
@@ -72,7 +72,7 @@ impl MissingFile {
         let ranked = loaded.iter().map(|(task, document)| {
             let path = task.input.path(&lookup.here);
             let is_suitable =
-                role != Role::Producer || document.parts_or_self().iter().any(Document::has_transactional_id);
+                role != Role::Producer || document.clients().iter().any(Client::has_transactional_id);
             let suffix = path.iter().rev().zip(old.iter().rev()).take_while(|(new, old)| new == old).count();
             ((is_suitable, suffix, path.parent() == old.parent()), path)
         });

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use super::{loaded::LoadedFile, services::module_or_directory_name};
 use crate::input::{
     assembly::Files,
-    document::{ClientIdentity, Document},
+    client::Client,
+    document::ClientIdentity,
     evidence::Evidence,
     layout::{MAIN_RESOURCES, deployed_module},
     overlays::charts_around,
@@ -23,13 +24,13 @@ pub(crate) enum Overridden {
 
 impl Overridden {
     /// Returns the services that a part or a gap of `file` may override, apart from the one in its `identity`.
-    pub(crate) fn by(file: &LoadedFile, part: &Document, identity: &ClientIdentity, files: &Files) -> Self {
+    pub(crate) fn by(file: &LoadedFile, part: &Client, identity: &ClientIdentity, files: &Files) -> Self {
         let source = file.document.source();
         let path = files.path(source);
 
         // A library's client runs in each service that calls its factory.
         #[cfg(feature = "tree-sitter")]
-        if let Some(client) = part.client()
+        if let Some(client) = part.layered()
             && client.code.call.is_some()
             && file.task.applied.project.has_requirements()
         {
@@ -40,8 +41,8 @@ impl Overridden {
         }
 
         let is_in_chart = || charts_around(&path, files).next().is_some();
-        let has_only_variables = part.client().is_some_and(|client| client.application.lacks_own_files);
-        let is_gap = part.client().is_none() && (!file.has_clients() || !file.document.parts().is_empty());
+        let has_only_variables = part.layered().is_some_and(|client| client.application.lacks_own_files);
+        let is_gap = part.layered().is_none() && (!file.has_clients() || !file.document.parts().is_empty());
         let is_unclaimed_gap = is_gap && !file.is_claimed;
         if identity.is_service_named
             || identity.rendered.is_some()

@@ -11,9 +11,12 @@ use std::{
 use crate::{
     base::source::{Source, decode, decode_stream},
     engine::lint::request::files::{Input, InputSource},
-    input::document::{Document, Entry, Limit, unparsed_document},
-    input::evidence::{has_client_settings, is_worth_searching},
-    input::reader,
+    input::{
+        client::{Client, ClientEntry, ParsedFile},
+        document::{Limit, unparsed_document},
+        evidence::{has_client_settings, is_worth_searching},
+        reader,
+    },
     kafka::KeyId,
     model::classify::{Kind, classify},
 };
@@ -27,7 +30,7 @@ const LINES: Limit = Limit::new(1_000_000, "lines in a file with Kafka settings"
 const LIST_ELEMENTS: Limit = Limit::new(100_000, "list elements in the Kafka settings of one file");
 
 /// Replaces a document that is too large to check with an empty one that records the exceeded limit.
-pub(super) fn enforce_limits(document: Arc<Document>) -> Arc<Document> {
+pub(super) fn enforce_limits(document: Arc<ParsedFile>) -> Arc<ParsedFile> {
     let source = document.source();
     if source.bytes().len() <= SETTINGS.max {
         return document;
@@ -35,7 +38,7 @@ pub(super) fn enforce_limits(document: Arc<Document>) -> Arc<Document> {
 
     let count = |byte| memchr::memchr_iter(byte, source.bytes()).count();
     let has_too_many_lines =
-        count(b'\n').max(document.entries().len()) > LINES.max || count(b'\r') > LINES.max;
+        count(b'\n').max(document.whole().entries().len()) > LINES.max || count(b'\r') > LINES.max;
     let gap = if has_too_many_lines {
         if imports_client_library(source.name(), source.bytes()) == Some(false) {
             return document;
@@ -43,7 +46,7 @@ pub(super) fn enforce_limits(document: Arc<Document>) -> Arc<Document> {
         // Even classifying this many entries would take too much memory.
         let has_settings = !document.parts().is_empty()
             || !document.gaps().is_empty()
-            || document.entries().any(|entry| KeyId::named(entry.key).is_some())
+            || document.whole().entries().any(|entry| KeyId::named(entry.key).is_some())
             || names_client_setting(source.bytes());
         has_settings.then(|| LINES.exceeded())
     } else {
@@ -52,18 +55,18 @@ pub(super) fn enforce_limits(document: Arc<Document>) -> Arc<Document> {
             _ => return document,
         }
     };
-    Arc::new(unparsed_document(source, document.syntax()).with_gaps(gap))
+    Arc::new(unparsed_document(source, document.syntax()).with_gaps(gap).into())
 }
 
-fn exceeded_count_limit(document: &Document) -> Option<Limit> {
+fn exceeded_count_limit(document: &ParsedFile) -> Option<Limit> {
     // The whole file has unrelated entries too, and its parts repeat the entries that they share.
-    let count = |weight: fn(Entry<'_>) -> usize| {
-        let whole: usize = document.entries().map(weight).sum();
+    let count = |weight: fn(ClientEntry<'_>) -> usize| {
+        let whole: usize = document.whole().entries().map(weight).sum();
         let parts = document.parts();
         if parts.is_empty() {
             whole
         } else {
-            whole.min(parts.iter().flat_map(Document::entries).map(weight).sum())
+            whole.min(parts.iter().flat_map(Client::entries).map(weight).sum())
         }
     };
     let suppressions = memchr::memmem::find_iter(document.source().bytes(), b"ackward:").count();

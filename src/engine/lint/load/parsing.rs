@@ -20,7 +20,8 @@ use crate::{
     },
     input::{
         assembly::{AssembledFile, Files},
-        document::{Document, Syntax, unparsed_document},
+        client::ParsedFile,
+        document::{Syntax, unparsed_document},
         ownership::evidence_in,
         reader,
     },
@@ -53,7 +54,7 @@ pub(super) struct ParsedInput {
     pub(super) is_claimed: bool,
     /// Whether the file is only loaded for its evidence, and is dropped again if that is accounted for.
     pub(super) has_only_evidence: bool,
-    pub(super) document: Arc<Document>,
+    pub(super) document: Arc<ParsedFile>,
     pub(super) classification: Classification,
 }
 
@@ -89,13 +90,13 @@ impl PendingInput {
         }
 
         let parse = || {
-            let unparsed = |source| Arc::new(unparsed_document(&source, Syntax::Properties));
+            let unparsed = |source| Arc::new(unparsed_document(&source, Syntax::Properties).into());
             let document =
-                if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_document(&path) };
+                if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_parsed(&path) };
             document.map_err(|error| files::read_error(&input, &error))
         };
         let document = match assembled {
-            Some(assembled) => assembled.into_document(parse).map(Arc::new),
+            Some(assembled) => assembled.into_file(parse).map(Arc::new),
             None => parse(),
         };
         let document = match document {
@@ -108,7 +109,7 @@ impl PendingInput {
         let is_kept = is_needed
             || classification.kind != Kind::NotKafka
             || !document.gaps().is_empty()
-            || may_configure_librdkafka(&document);
+            || may_configure_librdkafka(document.whole());
         let has_only_evidence =
             !is_kept && interest == Interest::Requested && !evidence_in(document.source(), cache).is_empty();
         let parsed = ParsedInput { input, interest, is_claimed, has_only_evidence, document, classification };

@@ -97,7 +97,7 @@ impl<'a> ClientIndex<'a> {
     fn add_contributors(&mut self, configuration: ClientId, client: ClientId) {
         let Inventory { files, cache, renders, .. } = self.inventory;
         let part = configuration.document(files);
-        let layers = part.client().into_iter().flat_map(LayeredClient::sources);
+        let layers = part.layered().into_iter().flat_map(LayeredClient::sources);
         let sources: HashMap<_, _> =
             layers.chain([part.source()]).map(|source| (source.name(), source)).collect();
         let rendered_from = renders.of_client(part).into_iter().flat_map(|file| file.render.inputs.clone());
@@ -157,7 +157,7 @@ impl<'a> ClientIndex<'a> {
         let own_listeners = Listener::AllIn(source.clone());
         let is_declared = |id: &ClientId| {
             let part = id.document(&self.inventory.files);
-            let mut listeners = part.client().into_iter().flat_map(|client| &client.code.listeners);
+            let mut listeners = part.layered().into_iter().flat_map(|client| &client.code.listeners);
             part.source().name() == source.name()
                 || listeners.any(|listener| own_listeners.includes(listener.name()))
         };

@@ -5,8 +5,8 @@ use std::{cell::LazyCell, collections::HashSet, sync::Arc};
 use super::loaded::LoadedFile;
 use crate::{
     input::{
-        client::LayeredClient,
-        document::{Document, Entry, Host, Syntax},
+        client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},
+        document::Syntax,
     },
     kafka::{KeyId, prefix::PrefixKind},
     model::classify::PrefixedKeys,
@@ -17,16 +17,16 @@ pub(super) fn add_prefix_gaps(files: &mut [LoadedFile]) {
     let mut gaps_by_file = Vec::new();
     for (index, file) in files.iter().enumerate().filter(|(_, file)| may_hide_clients(file)) {
         let document = &*file.document;
-        let prefixes = PrefixedKeys::all(document);
+        let prefixes = PrefixedKeys::all(document.whole());
         if prefixes.is_empty() {
             continue;
         }
 
         let accounted = accounted_lines(file);
-        let is_read = |entry: Entry<'_>| {
+        let is_read = |entry: ClientEntry<'_>| {
             accounted.contains(&entry.line) || used.contains(&(document.source().name(), entry.line))
         };
-        let gaps = PrefixedKeys::gaps(&prefixes, document, is_read);
+        let gaps = PrefixedKeys::gaps(&prefixes, document.whole(), is_read);
         if !gaps.is_empty() {
             gaps_by_file.push((index, gaps));
         }
@@ -34,14 +34,14 @@ pub(super) fn add_prefix_gaps(files: &mut [LoadedFile]) {
     drop(used);
 
     for (index, gaps) in gaps_by_file {
-        files[index].document = Arc::new(files[index].document.copy().with_gaps(gaps));
+        files[index].document = Arc::new(ParsedFile::clone(&files[index].document).with_gaps(gaps));
     }
 }
 
 /// Returns the lines from which a file's plain clients get one of Kafka's keys, and those that already have a gap.
 fn accounted_lines(file: &LoadedFile) -> HashSet<usize> {
     let document = &*file.document;
-    let plain = file.classification.zip_parts(document).filter(|(part, _)| part.is_whole_file());
+    let plain = file.classification.zip_clients(document).filter(|(part, _)| part.is_whole_file());
     let settings = plain
         .flat_map(|(part, classification)| classification.views.iter().flat_map(|view| view.settings(part)));
     let read = settings.filter(|(name, _)| KeyId::named(name).is_some()).map(|(_, entry)| entry.line);
@@ -63,7 +63,7 @@ fn may_hide_clients(file: &LoadedFile) -> bool {
 
 /// Returns the file and number of each line from which an assembled client gets one of Kafka's keys.
 fn lines_in_layers(files: &[LoadedFile]) -> HashSet<(&str, usize)> {
-    let clients = files.iter().flat_map(|file| file.document.parts()).filter_map(Document::client);
+    let clients = files.iter().flat_map(|file| file.document.parts()).filter_map(Client::layered);
 
     let mut lines = HashSet::new();
     for setting in clients.flat_map(LayeredClient::settings) {

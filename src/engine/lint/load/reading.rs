@@ -21,7 +21,7 @@ use crate::{
             options::RunOptions, scope::Scope, task::Task,
         },
     },
-    input::document::Document,
+    input::client::ParsedFile,
     model::classify::Kind,
 };
 
@@ -69,7 +69,7 @@ impl Reading {
     /// file's document.
     ///
     /// Requested files come first. Unreadable files and exceeded limits are reported.
-    pub fn read(&mut self, notices: &mut dyn Notices) -> Vec<(Arc<Task>, Arc<Document>)> {
+    pub fn read(&mut self, notices: &mut dyn Notices) -> Vec<(Arc<Task>, Arc<ParsedFile>)> {
         let inputs = self.tasks.drain(..).map(|task| task.input.clone()).collect();
         let lookup = self.lookup.with_overlay(self.documents.sources());
         let loaded = load_clients(lookup, inputs, notices).map_err(|error| notices.error(&error));
@@ -92,7 +92,7 @@ impl Reading {
 }
 
 /// The result of loading clients: the parsed files, and an error for each unreadable file.
-type Loaded = (Vec<(Arc<Task>, Arc<Document>)>, Vec<(Input, Error)>);
+type Loaded = (Vec<(Arc<Task>, Arc<ParsedFile>)>, Vec<(Input, Error)>);
 
 /// Loads the clients that `inputs` contribute to. Requested files come first.
 pub(crate) fn load_clients(
@@ -139,7 +139,7 @@ fn load(request: &FileRequest, keeps_all_parts: bool, notices: &mut dyn Notices)
                 let document = if keeps_all_parts {
                     file.document
                 } else {
-                    Arc::new(file.document.copy().retain_parts(&file.affected))
+                    Arc::new(file.document.with_selected_parts(&file.affected))
                 };
                 documents.push((file.task, document));
             }

@@ -3,15 +3,20 @@
 use std::{cmp::Reverse, sync::Arc};
 
 use crate::{
-    base::sort::group_by_key,
-    base::text::{pluralize, pluralize_with_verb},
-    base::version::VersionSet,
+    base::{
+        sort::group_by_key,
+        text::{pluralize, pluralize_with_verb},
+        version::VersionSet,
+    },
     engine::lint::{
         Notices,
         notices::Detail,
         request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
     },
-    input::document::{ClientKind, Document},
+    input::{
+        client::{Client, ParsedFile},
+        document::ClientKind,
+    },
 };
 
 /// The maximum number of release notes. The rest are summarised in one line.
@@ -35,13 +40,13 @@ pub fn note_releases(files: impl Iterator<Item = ReleaseSelection>, notices: &mu
 
 /// Prints the notes about the releases of checked files.
 pub(crate) fn report_releases<'a>(
-    files: impl Iterator<Item = (&'a FileSettings, &'a Document)> + Clone,
+    files: impl Iterator<Item = (&'a FileSettings, &'a ParsedFile)> + Clone,
     detail: Detail,
     notices: &mut dyn Notices,
 ) {
-    let releases_of = |(applied, document): (&FileSettings, &Document)| applied.releases_for(document);
-    let has_client = |(_, document): &(&FileSettings, &Document)| {
-        document.parts_or_self().iter().any(|part| part.client_kind() != Some(ClientKind::Broker))
+    let releases_of = |(applied, document): (&FileSettings, &ParsedFile)| applied.releases_for_file(document);
+    let has_client = |(_, document): &(&FileSettings, &ParsedFile)| {
+        document.clients().iter().any(|part| part.client_kind() != Some(ClientKind::Broker))
     };
     // A client release says nothing about a broker whose own release is known.
     let files = files.filter(|file| has_client(file) || is_broker_release_guessed(*file));
@@ -74,11 +79,11 @@ pub(crate) fn report_releases<'a>(
     }
 }
 
-fn is_broker_release_guessed((applied, document): (&FileSettings, &Document)) -> bool {
+fn is_broker_release_guessed((applied, document): (&FileSettings, &ParsedFile)) -> bool {
     let is_unnamed =
-        |part: &Document| part.client_kind() == Some(ClientKind::Broker) && part.release().is_none();
+        |part: &Client| part.client_kind() == Some(ClientKind::Broker) && part.release().is_none();
     matches!(applied.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
-        && document.parts().iter().chain([document]).any(is_unnamed)
+        && document.parts().iter().chain([document.whole()]).any(is_unnamed)
 }
 
 /// Returns one note for each combination of releases and source, least certain first.

@@ -14,14 +14,14 @@ use super::{loaded::LoadedFile, unread::gaps_hiding_clients};
 use crate::{
     base::source::{Span, slash_path},
     engine::lint::{parallel, request::rendering::renders::Renders},
-    input::layout::{MAIN_RESOURCES, artifact_name, module_of},
     input::{
         application::{application_name, config_repository_of},
         assembly::Files,
-        client::{DeclaredClient, LayeredClient, Workload},
+        client::{Client, DeclaredClient, LayeredClient, Workload},
         config_source::{is_application_file, is_yaml},
         container::Node,
-        document::{ClientIdentity, Document, Gap},
+        document::{ClientIdentity, Gap},
+        layout::{MAIN_RESOURCES, artifact_name, module_of},
         reader::{containers_running, is_source_code},
         yaml,
     },
@@ -31,7 +31,7 @@ use crate::{
 /// A part or a gap of a file, with a provisional identity. Its names may still be the same as those of another
 /// client.
 struct Located<'a> {
-    part: &'a Document,
+    part: &'a Client,
     gap: Option<Gap>,
     roles: Vec<Role>,
     identity: ClientIdentity,
@@ -120,7 +120,7 @@ fn in_rendered_environments<'a>(
 /// The same call can have different numbers in different environments. The number is therefore replaced with 0,
 /// unless some environment calls the construction more than once.
 fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
-    let number_of = |client: &Located<'_>| Some(client.part.client()?.code.call.as_ref()?.number);
+    let number_of = |client: &Located<'_>| Some(client.part.layered()?.code.call.as_ref()?.number);
     let mut first_numbers = HashMap::new();
     let mut repeated = HashSet::new();
     for client @ Located { part, identity, .. } in clients {
@@ -141,10 +141,10 @@ fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
 fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
     let mut located = Vec::new();
     if file.has_clients() {
-        for (part, classification) in file.classification.zip_parts(&file.document) {
+        for (part, classification) in file.classification.zip_clients(&file.document) {
             let mut roles = classification.roles();
             let identity = locate(part, first_span(part), roles.contains(&Role::Connector), file, files);
-            if part.client().is_some_and(|client| client.is_unused || client.is_unattached()) {
+            if part.layered().is_some_and(|client| client.is_unused || client.is_unattached()) {
                 roles.clear();
             }
             located.push(Located { part, gap: None, roles, identity });
@@ -152,34 +152,43 @@ fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
     }
 
     located.extend(gaps_hiding_clients(file).into_iter().map(|gap| Located {
-        part: &file.document,
+        part: file.document.whole(),
         roles: vec![gap.role.unwrap_or(Role::Shared)],
-        identity: locate(&file.document, gap.span, false, file, files),
+        identity: locate_gap(&gap, file, files),
         gap: Some(gap),
     }));
     located
 }
 
+/// Finds the service of the client that a gap may hide.
+fn locate_gap(gap: &Gap, file: &LoadedFile, files: &Files) -> ClientIdentity {
+    let whole = file.document.whole();
+    match file.document.clients()[0].declared() {
+        Some(declared) => declared_identity(whole, declared),
+        None => locate(whole, gap.span, false, file, files),
+    }
+}
+
 /// Returns the place in a part's own file that creates the client, or else its first setting there.
-fn first_span(part: &Document) -> Option<Span> {
-    let site = part.client().and_then(|client| client.site);
+fn first_span(part: &Client) -> Option<Span> {
+    let site = part.layered().and_then(|client| client.site);
     let mut spans = site.into_iter().chain(part.entries().map(|entry| entry.span()));
     spans.find(|span| !span.is_empty() && part.locate(*span).0.name() == part.source().name())
 }
 
-fn active_profiles(part: &Document) -> &[String] {
-    part.client().map_or(&[], |client| &client.application.profiles.active)
+fn active_profiles(part: &Client) -> &[String] {
+    part.layered().map_or(&[], |client| &client.application.profiles.active)
 }
 
 /// Finds the service, name and environments of the client at `span`.
 fn locate(
-    part: &Document,
+    part: &Client,
     span: Option<Span>,
     is_connector: bool,
     file: &LoadedFile,
     files: &Files,
 ) -> ClientIdentity {
-    if let Some(declared) = part.parts_or_self()[0].declared() {
+    if let Some(declared) = part.declared() {
         return declared_identity(part, declared);
     }
 
@@ -194,7 +203,7 @@ fn locate(
         if below.is_empty() { ".".to_owned() } else { below }
     };
 
-    let client = part.client();
+    let client = part.layered();
     let is_in_code = is_source_code(part.source().file_name());
     let named = match &file.named_modules[..] {
         [only] if !part.is_part() && !is_in_code => Some(only),
@@ -276,8 +285,8 @@ fn locate(
 }
 
 /// Returns the identity of a client that `[[properties]]` declares.
-fn declared_identity(part: &Document, declared: &DeclaredClient) -> ClientIdentity {
-    let names = declared.name.iter().chain(part.client().and_then(|client| client.name.as_ref()));
+fn declared_identity(part: &Client, declared: &DeclaredClient) -> ClientIdentity {
+    let names = declared.name.iter().chain(part.layered().and_then(|client| client.name.as_ref()));
     ClientIdentity {
         service: declared.service.clone(),
         is_service_named: declared.is_service_named,
@@ -297,24 +306,24 @@ fn client_name(client: &LayeredClient, container: Option<&Workload>) -> Option<S
 }
 
 /// Returns the profiles under which a client exists, as the names of its environments.
-fn profile_environments(part: &Document) -> Vec<String> {
+fn profile_environments(part: &Client) -> Vec<String> {
     let conditional = part
-        .client()
+        .layered()
         .map(|client| &client.application.profiles.with_client[..])
         .filter(|names| !names.is_empty());
     match conditional.unwrap_or(active_profiles(part)) {
-        [] => vec![part.profile(None).unwrap_or("default").into()],
+        [] => vec![part.profile().unwrap_or("default").into()],
         profiles => profiles.to_vec(),
     }
 }
 
 /// Names the applications of `clients`, if a config server shares `file` among them.
 pub(crate) fn describe_served<'a>(
-    file: &Document,
-    clients: impl Iterator<Item = &'a Document>,
+    file: &Client,
+    clients: impl Iterator<Item = &'a Client>,
 ) -> Option<String> {
     let names: BTreeSet<_> = clients
-        .filter_map(Document::client)
+        .filter_map(Client::layered)
         .filter(|client| {
             client.application.shared_files.iter().any(|shared| shared.name() == file.source().name())
         })
@@ -325,10 +334,10 @@ pub(crate) fn describe_served<'a>(
 }
 
 /// Returns the application in a config repository that a part belongs to, and the repository's directory.
-fn served_service(part: &Document, path: &Path, files: &Files) -> Option<(String, PathBuf)> {
+fn served_service(part: &Client, path: &Path, files: &Files) -> Option<(String, PathBuf)> {
     let repository = config_repository_of(path, files)?;
     let name = part
-        .client()
+        .layered()
         .and_then(|client| client.application.served_name.as_ref())
         .or_else(|| repository.owner(path))?;
     Some((name.clone(), repository.directory.clone()))

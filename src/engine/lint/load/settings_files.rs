@@ -18,9 +18,8 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::{ClientLibrary, Inference, LayeredClient},
+        client::{Client, ClientLibrary, Inference, LayeredClient},
         code::{FileReferences, is_delivery_key, main_code_contains},
-        document::Document,
         layout::{MAIN_RESOURCES, build_root, module_of},
     },
     kafka::{KeyId, Role},
@@ -55,7 +54,7 @@ pub(crate) struct ClientsInCode<'a> {
 /// The row of a settings file or block.
 struct SettingsRow<'a> {
     row: &'a ListedClient,
-    part: &'a Document,
+    part: &'a Client,
     path: &'a Path,
     module: &'a Path,
 }
@@ -83,7 +82,7 @@ impl<'a> ClientsInCode<'a> {
         let mut by_module = HashMap::<PathBuf, Vec<_>>::new();
         for (id, row) in rows.iter().filter(|(_, row)| row.call.is_some()) {
             let part = id.document(&inventory.files);
-            if let Some(client) = part.client().filter(|client| client.inference.is_none()) {
+            if let Some(client) = part.layered().filter(|client| client.inference.is_none()) {
                 let module =
                     module_or_directory(&inventory.cache.path(part.source()), &inventory.cache).into();
                 by_module.entry(module).or_default().push((*row, client));
@@ -111,12 +110,12 @@ impl<'a> ClientsInCode<'a> {
         let path = files.path(part.source());
         if row.call.is_some() {
             return part
-                .client()
+                .layered()
                 .is_some_and(|map| self.may_receive_map(map, module_or_directory(&path, files)));
         }
 
         let settings = SettingsRow { row, part, path: &path, module: module_or_directory(&path, files) };
-        match (part.source_kind(None), part.client()) {
+        match (part.source_kind(), part.layered()) {
             (Some("hocon"), Some(block)) => block.inference.is_some() && self.may_read_block(&settings),
             (None, None) => self.account_for_file(&settings),
             (kind, Some(client)) => {
@@ -319,8 +318,8 @@ fn is_key_of(role: Role, name: &str) -> bool {
 }
 
 /// Returns the client that a part describes, if production code constructs it.
-fn client_in_code(part: &Document) -> Option<&LayeredClient> {
-    part.client().filter(|client| client.is_in_main_code())
+fn client_in_code(part: &Client) -> Option<&LayeredClient> {
+    part.layered().filter(|client| client.is_in_main_code())
 }
 
 /// Whether every use of a settings file is known. At least one client with `role` must load the file, and the

@@ -8,7 +8,8 @@ use crate::{
     base::{sort::sorted_unique, text::pluralize, version::VersionSet},
     engine::lint::{Error, Notices, ReleaseOrigin, Task, notices::Detail},
     input::{
-        document::{Document, Gap, GapKind},
+        client::{Client, ParsedFile},
+        document::{Gap, GapKind},
         reader::is_source_code,
     },
     kafka::DeliveryUse,
@@ -24,7 +25,7 @@ pub(crate) struct SkippedInputs {
 }
 
 /// Converts a document's gaps to `not_checked` entries for the report.
-pub(crate) fn not_checked_entries(document: &Document, releases: VersionSet) -> Vec<NotChecked> {
+pub(crate) fn not_checked_entries(document: &ParsedFile, releases: VersionSet) -> Vec<NotChecked> {
     let source = document.source();
     let entry = |gap: Gap| match gap.span {
         Some(span) => NotChecked::on_line(source.name(), gap, source.line_at(span.start)),
@@ -33,7 +34,7 @@ pub(crate) fn not_checked_entries(document: &Document, releases: VersionSet) -> 
     document_gaps(document, releases).into_iter().map(entry).collect()
 }
 
-fn document_gaps(document: &Document, releases: VersionSet) -> Vec<Gap> {
+fn document_gaps(document: &ParsedFile, releases: VersionSet) -> Vec<Gap> {
     let mut gaps = document.gaps();
     gaps.retain(|gap| {
         gap.releases.is_none_or(|affected| affected.iter().any(|release| releases.contains(*release)))
@@ -46,7 +47,7 @@ fn document_gaps(document: &Document, releases: VersionSet) -> Vec<Gap> {
 
 /// Returns the gaps of a loaded file, or one for the whole file if it was skipped.
 pub(crate) fn file_gaps(file: &LoadedFile) -> Vec<Gap> {
-    let release = file.task.applied.releases_for(&file.document);
+    let release = file.task.applied.releases_for_file(&file.document);
     let is_known =
         file.is_checked() && !matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
     let mut gaps = document_gaps(&file.document, if is_known { release.clients } else { VersionSet::ALL });
@@ -68,7 +69,7 @@ fn reason_to_skip(task: &Task, classification: &Classification) -> Option<Gap> {
 }
 
 /// Returns a `Gap` for each guarantee-related setting whose value is only known at run time.
-fn unknown_value_gaps(document: &Document) -> impl Iterator<Item = Gap> {
+fn unknown_value_gaps(document: &ParsedFile) -> impl Iterator<Item = Gap> {
     let decides_guarantee = |name: &str| {
         let name = ["main.", "producer.", "consumer.", "override."]
             .iter()
@@ -77,11 +78,11 @@ fn unknown_value_gaps(document: &Document) -> impl Iterator<Item = Gap> {
     };
 
     let name = document.source().name();
-    let clients = document.parts().iter().chain(document.metadata().map(|_| document));
-    let entries = clients.flat_map(Document::entries);
+    let clients = document.clients().iter().filter(|client| client.is_part());
+    let entries = clients.flat_map(Client::entries);
     let unknown = entries.filter(move |entry| entry.known_value().is_none() && decides_guarantee(entry.key));
     unknown.map(move |entry| {
-        let (source, span) = entry.document().locate(entry.key_span);
+        let (source, span) = entry.client().locate(entry.key_span);
         Gap { span: (source.name() == name).then_some(span), ..Gap::unknown_value(entry.key) }
     })
 }

@@ -12,7 +12,7 @@ pub(super) fn remove_stray_consumers(files: &mut [LoadedFile], cache: &Files) {
         let file = &files[index];
         if file.standalone_role() == Some(Role::Shared)
             && file.task.applied.role.is_none()
-            && has_only_auto_commit(&file.document)
+            && has_only_auto_commit(file.document.whole())
             && is_only_for_producers(file, files, cache)
         {
             files[index].classification =

@@ -4,7 +4,7 @@ use crate::{
     base::source::Source,
     input::{
         assembly::Files,
-        document::Document,
+        client::Client,
         evidence::has_outside_comments,
         layout::{STDIN, is_source_code},
         ownership::search_module,
@@ -16,7 +16,7 @@ const CLASSES: [&str; 3] = ["KafkaStreams", "KStream", "StreamsBuilder"];
 
 /// Whether a plain file sets `replication.factor`, and the code of its module uses Streams. Code often supplies the
 /// `application.id` that would show the file's role.
-pub(super) fn may_configure_streams(document: &Document, files: &Files) -> bool {
+pub(super) fn may_configure_streams(document: &Client, files: &Files) -> bool {
     struct UsesStreams;
     let source = document.source();
     if source.name() == STDIN || !document.is_whole_file() || document.last("replication.factor").is_none() {

@@ -10,8 +10,8 @@ use crate::{
     base::source::Source,
     input::{
         assembly::Files,
-        client::{LayerSetting, LayeredClient, SettingLocation},
-        document::{ClientIdentity, Document, Gap, GapKind},
+        client::{Client, LayerSetting, LayeredClient, SettingLocation},
+        document::{ClientIdentity, Gap, GapKind},
         evidence::Weakening,
         ownership::service_of,
     },
@@ -30,7 +30,7 @@ const NON_HIDING_GAP_KINDS: [GapKind; 6] = [
 ];
 
 pub(crate) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
-    let clients = || file.document.parts().iter().filter_map(Document::client);
+    let clients = || file.document.parts().iter().filter_map(Client::layered);
     let mut gaps = file_gaps(file);
     gaps.retain(|gap| {
         gap.kind != GapKind::LIMIT
@@ -45,7 +45,7 @@ pub(crate) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
 pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
     let clients = files.iter().filter(|file| file.is_checked()).flat_map(|file| file.document.parts());
     let mut opening = HashSet::new();
-    for client in clients.filter_map(Document::client).filter(|client| !client.is_unused) {
+    for client in clients.filter_map(Client::layered).filter(|client| !client.is_unused) {
         for layer in &client.layers {
             opening.extend(layer.opened_at.as_ref().map(|at| at.source.name()));
             // A source that a dependency enables has no line, so its gap may be in any file of the application.
@@ -85,7 +85,7 @@ pub(super) fn mark_addresses_of_listed_clients(files: &mut [LoadedFile], cache: 
 /// Returns the unchecked parts of a file that may contain an entire client, rather than just settings of a
 /// known one.
 pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
-    let clients = file.document.parts().iter().filter_map(Document::client);
+    let clients = file.document.parts().iter().filter_map(Client::layered);
     let open: Vec<_> =
         clients.filter(|client| client.is_open() && !is_unattached_weak_value(client)).collect();
     let belongs_to_listed_client = |gap: &Gap| {

@@ -5,19 +5,15 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         text::join_and,
     },
-    input::{
-        client::{DeclaredClient, describe_declared_environments},
-        document::Document,
-    },
+    input::client::{Client, DeclaredClient, describe_declared_environments},
 };
 
 const MAX_SERVICES: usize = 5;
 
 /// Returns a text such as `services billing and orders, environment prod`. A service that is only a path is named if
 /// the finding is in a shared `file`.
-pub(super) fn describe<'a>(clients: impl Iterator<Item = &'a Document>, file: &str) -> Option<String> {
-    let services =
-        group_by_key(clients.filter_map(Document::declared).map(|client| (&client.service, client)));
+pub(super) fn describe<'a>(clients: impl Iterator<Item = &'a Client>, file: &str) -> Option<String> {
+    let services = group_by_key(clients.filter_map(Client::declared).map(|client| (&client.service, client)));
     let groups = group_by_key(services.into_iter().map(|(_, clients)| (environments(&clients), clients)));
     let texts = groups.into_iter().filter_map(|(_, services)| describe_group(&services.concat(), file));
     texts.reduce(|earlier, text| format!("{earlier}; {text}"))

@@ -10,7 +10,7 @@ use crate::{
     analysis::finding::{ClientId, Edit, Finding},
     base::rule_id,
     engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
-    input::document::Document,
+    input::client::Client,
 };
 
 /// Merges the requirement findings about an unset key that occur both in a module and in a container that runs it.
@@ -22,13 +22,13 @@ pub(super) fn merge_deployed_defaults(by_file: Vec<Vec<Finding>>, files: &[Loade
         let is_unset = shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty();
         is_unset.then(|| {
             let part = part(candidate);
-            (&part.identity().service, &part.identity().name, part.profile(None), message.clone())
+            (&part.identity().service, &part.identity().name, part.profile(), message.clone())
         })
     };
 
     let (deployed, mut merged): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|finding| {
         key(finding).is_some()
-            && part(finding).client().is_some_and(|client| client.deployment.module.is_some())
+            && part(finding).layered().is_some_and(|client| client.deployment.module.is_some())
     });
     let positions: HashMap<_, _> =
         merged.iter().enumerate().filter_map(|(index, finding)| Some((key(finding)?, index))).collect();
@@ -84,7 +84,7 @@ pub(super) fn merge_duplicates(mut findings: Vec<Finding>, files: &[LoadedFile])
         // files.
         let directory = |index: usize| Path::new(files[index].name()).parent();
         let is_remote = directory(client.file) != directory(finding.file.0);
-        let profile = file.part(*client).profile(None);
+        let profile = file.part(*client).profile();
         (severity, finding.evidence, profile, is_remote, file.name())
     });
 
@@ -168,7 +168,7 @@ impl Finding {
         let changes_setting_of = |edit: &Edit, other: &LoadedFile| {
             let source = files[edit.file.0].document.source();
             let span = other.document.source_map().and_then(|map| map.global_span(source, edit.span));
-            let mut entries = other.document.parts().iter().flat_map(Document::entries);
+            let mut entries = other.document.parts().iter().flat_map(Client::entries);
             span.is_some_and(|span| {
                 entries.any(|entry| entry.span().start < span.end && span.start < entry.span().end)
             })

@@ -26,8 +26,8 @@ use crate::{
         rules::context::{self, Context},
     },
     input::{
-        client::EvidenceLevel,
-        document::{Document, Gap},
+        client::{Client, EvidenceLevel, ParsedFile},
+        document::Gap,
     },
 };
 
@@ -89,7 +89,7 @@ pub(super) fn apply_file_settings(
         let options = context.options(&file.task);
         suppress::apply(&file.rule_input(index), applied.clients, &options, affected)
     } else {
-        suppress::silence(&file.document, FileId(index), affected)
+        suppress::silence(file.document.document(), FileId(index), affected)
     };
 
     // Severities come last, because the comments may have findings of their own.
@@ -106,7 +106,7 @@ pub(super) fn apply_file_settings(
 /// Records which clients have a finding in `file`, and names them in its message.
 fn describe_clients(finding: &mut Finding, file: &LoadedFile, files: &[LoadedFile]) {
     let part = finding.client.document(files);
-    let clients: Vec<&Document> = finding.client_ids().map(|id| id.document(files)).collect();
+    let clients: Vec<&Client> = finding.client_ids().map(|id| id.document(files)).collect();
     let clients = clients.iter().copied();
     let environments = rendered_environments(finding, files);
     let scope = declared_scope::describe(clients.clone(), file.document.source().name());
@@ -118,7 +118,7 @@ fn describe_clients(finding: &mut Finding, file: &LoadedFile, files: &[LoadedFil
     context::add_use_locations(finding, &file.document);
     if finding.shortfall.is_none()
         && finding.related.iter().any(|other| other.file != finding.file)
-        && let Some(services) = services::describe_served(&file.document, clients.clone())
+        && let Some(services) = services::describe_served(file.document.whole(), clients.clone())
     {
         finding.message.remark(services);
     }
@@ -214,7 +214,7 @@ fn patch_digests(finding: &Finding, files: &[LoadedFile], patch_gaps: &[Gap]) ->
         digests.extend(
             finding
                 .client_ids()
-                .filter_map(|id| id.document(files).client())
+                .filter_map(|id| id.document(files).layered())
                 .flat_map(|client| &client.deployment.patch_digests),
         );
     }
@@ -226,8 +226,7 @@ fn patch_digests(finding: &Finding, files: &[LoadedFile], patch_gaps: &[Gap]) ->
 
 /// Whether a finding is about the settings of `client`. A finding about a gap or the syntax of `file` is only filed
 /// under its first client, whichever that is.
-fn is_about_client(finding: &Finding, client: &Document, file: &Document) -> bool {
-    let has_key =
-        |document: &Document| finding.keys.iter().any(|key| document.last_by_raw_key(key).is_some());
-    !finding.keys.is_empty() && (has_key(client) || !has_key(file))
+fn is_about_client(finding: &Finding, client: &Client, file: &ParsedFile) -> bool {
+    let has_key = |document: &Client| finding.keys.iter().any(|key| document.last_by_raw_key(key).is_some());
+    !finding.keys.is_empty() && (has_key(client) || !has_key(file.whole()))
 }

@@ -323,7 +323,7 @@ fn merge_by_file(
 
         // A rendered file contains copies of the project's suppression comments. Its only remaining findings are
         // about those copies.
-        if inventory.renders.file(&files[index].document).is_some() {
+        if inventory.renders.file(files[index].document.source()).is_some() {
             return FileFindings::default();
         }
         findings.public_spans =

@@ -11,7 +11,7 @@ use crate::{
         Error,
         request::files::{Input, InputSource},
     },
-    input::document::Document,
+    input::client::ParsedFile,
 };
 
 /// Options that control whether and how fixes are applied.
@@ -34,9 +34,9 @@ impl FixOptions {
 #[non_exhaustive]
 pub struct FixedFile {
     /// The original document.
-    pub before: Arc<Document>,
+    pub before: Arc<ParsedFile>,
     /// The document with the fixes applied.
-    pub after: Arc<Document>,
+    pub after: Arc<ParsedFile>,
     /// The number of fixes applied.
     pub fixes: usize,
     /// The rules whose fixes undo each other, so that none was applied.

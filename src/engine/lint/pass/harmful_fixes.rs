@@ -14,9 +14,8 @@ use crate::{
     input::{
         application::config_repository_of,
         assembly::Files,
-        client::ExactlyOnceSink,
+        client::{ExactlyOnceSink, ParsedFile},
         config_source::is_application_file,
-        document::Document,
         evidence::lookups::KeyUse,
         layout::{STDIN, is_source_code},
         yaml::UsedAnchors,
@@ -51,7 +50,7 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
 
 /// A file that a fix edits, with everything that depends on its values.
 struct EditedFile<'a> {
-    document: &'a Document,
+    document: &'a ParsedFile,
     readers: Vec<ClientPart<'a>>,
     /// Whether a config server sends the file to several services, which makes every fix in it unsafe.
     is_shared: bool,
@@ -70,7 +69,7 @@ impl<'a> EditedFile<'a> {
         let document = &*inventory.files[index].document;
         let readers = readers_of_file(index, &inventory.files, dependents);
 
-        let clients = readers.iter().filter_map(|reader| reader.part.client());
+        let clients = readers.iter().filter_map(|reader| reader.part.layered());
         let profiles =
             application_files(&normalize_path(inventory.files[index].task.input.path(here)), inventory);
         let sources =
@@ -86,7 +85,7 @@ impl<'a> EditedFile<'a> {
             is_shared: config_repository_of(&path, &inventory.cache)
                 .is_some_and(|repository| repository.is_shared(&path)),
             readers,
-            anchors: UsedAnchors::of(document),
+            anchors: UsedAnchors::of(document.document()),
             references,
         }
     }
@@ -113,7 +112,8 @@ impl<'a> EditedFile<'a> {
     /// Whether a placeholder outside the edit and the finding refers to the edited key.
     fn is_referenced(&self, finding: &Finding, edit: &Edit) -> bool {
         // An insertion changes no existing entry, so its key is that of the finding.
-        let entry = if edit.span.is_empty() { None } else { self.document.entry_at(edit.span.start) };
+        let entry =
+            if edit.span.is_empty() { None } else { self.document.document().entry_at(edit.span.start) };
         let key = entry.map(|entry| entry.raw_key()).or(finding.keys.first().map(String::as_str));
         let Some(key) = key else { return false };
 
@@ -130,10 +130,15 @@ impl<'a> EditedFile<'a> {
         if !edit.text.is_empty() || source.name() == STDIN || is_source_code(source.file_name()) {
             return false;
         }
-        let Some(entry) = self.document.entry_on(source.line_at(edit.span.start)) else { return false };
+        let Some(entry) = self.document.document().entry_on(source.line_at(edit.span.start)) else {
+            return false;
+        };
         let is_removed = edit.span.start <= entry.key_span.start && entry.key_span.end <= edit.span.end;
-        let is_last =
-            self.document.last_by_raw_key(entry.raw_key()).is_some_and(|last| last.line == entry.line);
+        let is_last = self
+            .document
+            .document()
+            .last_by_raw_key(entry.raw_key())
+            .is_some_and(|last| last.line == entry.line);
         if !is_removed || !is_last {
             return false;
         }

@@ -43,7 +43,7 @@ pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Invent
         let related = finding.related.iter().find(|related| related.file == file);
         let span = if file == finding.file { finding.span } else { related.map(|related| related.span) };
         let moved = vec![Finding { file, span, ..finding.clone() }];
-        let (_, mut suppressed) = suppress::silence(document, file, moved);
+        let (_, mut suppressed) = suppress::silence(document.document(), file, moved);
         suppressed.pop()
     };
 
@@ -52,7 +52,7 @@ pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Invent
     let mut others = vec![client.file];
     others.extend(own_files.filter_map(|source| inventory.index_of(source)));
     others.retain(|index| {
-        *index != finding.file.0 && inventory.files[*index].document.comments().next().is_some()
+        *index != finding.file.0 && inventory.files[*index].document.document().comments().next().is_some()
     });
     if others.is_empty() {
         return;
@@ -74,7 +74,7 @@ pub(super) fn anchor_requirement(finding: &mut Finding, files: &[LoadedFile]) {
 
 fn is_covered_by_comment(finding: &Finding, files: &[LoadedFile]) -> bool {
     let (reported, _) =
-        suppress::silence(&files[finding.file.0].document, finding.file, vec![finding.clone()]);
+        suppress::silence(files[finding.file.0].document.document(), finding.file, vec![finding.clone()]);
     reported.is_empty()
 }
 

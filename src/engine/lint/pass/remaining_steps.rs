@@ -9,7 +9,7 @@ use crate::{
     },
     base::sort::sorted_unique,
     engine::lint::load::loaded::LoadedFile,
-    input::document::Host,
+    input::client::Host,
 };
 
 impl Finding {
@@ -58,7 +58,7 @@ pub(super) fn readers_of_file<'a>(
     let is_reader = |ClientPart { part, .. }: &ClientPart<'_>| {
         let reads_file =
             part.source().name() == name || part.entries().any(|entry| entry.source().name() == name);
-        reads_file && part.client().is_some_and(|client| !client.is_test)
+        reads_file && part.layered().is_some_and(|client| !client.is_test)
     };
 
     let listings = dependents.get(&index).into_iter().flatten().copied().chain([index]);

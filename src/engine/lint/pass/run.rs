@@ -54,7 +54,10 @@ use crate::{
         },
         window::{SavedWindows, WindowFits, WindowResults},
     },
-    input::document::{ClientMetadata, Document, GapKind},
+    input::{
+        client::ParsedFile,
+        document::{ClientMetadata, GapKind},
+    },
     model::classify::{Dialect, Kind},
 };
 
@@ -70,7 +73,7 @@ pub struct Run {
     /// The files changed by fixes, with their old and new contents.
     pub mended: Vec<FixedFile>,
     /// The fixed contents of standard input, if fixes were applied.
-    pub piped: Option<Arc<Document>>,
+    pub piped: Option<Arc<ParsedFile>>,
     /// The results that differ on other patch releases of a partial version.
     pub differences: Differences,
     /// Whether a path could not be followed or a file could not be read.
@@ -295,7 +298,7 @@ impl Pass {
         let dependents = inventory.dependents();
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
-        order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
+        order.retain(|index| inventory.renders.file(files[*index].document.source()).is_none());
         order.sort_by_key(|index| files[*index].name());
 
         for index in order {
@@ -329,21 +332,21 @@ impl Pass {
         let renders = &inventory.renders;
         for gap in &mut self.skipped.not_checked {
             if let Some(file) = inventory.named(&gap.path) {
-                gap.because = renders.reword(&gap.because, &file.document);
+                gap.because = renders.reword(&gap.because, file.document.whole());
                 gap.needs_rendering = false;
             }
         }
         self.skipped.not_checked.extend(locations::gaps(inventory));
         for file in self.run.report.files.iter_mut() {
-            file.role_because = renders.reword(&file.role_because, &file.document);
-            file.client_because = renders.reword(&file.client_because, &file.document).into();
+            file.role_because = renders.reword(&file.role_because, file.document.whole());
+            file.client_because = renders.reword(&file.client_because, file.document.whole()).into();
         }
 
         for file in &inventory.files {
-            let Some(rendered) = renders.file(&file.document) else { continue };
+            let Some(rendered) = renders.file(file.document.source()) else { continue };
             let Some(&index) = inventory.render_inputs.get(rendered.manifest()) else { continue };
             let manifest = &inventory.files[index];
-            let release = file.task.applied.releases_for(&file.document);
+            let release = file.task.applied.releases_for_file(&file.document);
             let id = FileId(index);
             if self.run.tasks.contains(id) {
                 if file.has_clients() && release.from != ReleaseOrigin::File && !self.owners.contains(&id) {
@@ -358,12 +361,12 @@ impl Pass {
     /// Adds a file to the report with the role and release of `owner`, whose clients read it.
     fn add_to_report(&mut self, id: FileId, file: &LoadedFile, owner: &LoadedFile) {
         let is_owner = std::ptr::eq(file, owner);
-        let release = owner.task.applied.releases_for(&owner.document);
+        let release = owner.task.applied.releases_for_file(&owner.document);
         // A file that only contributes settings takes its owner's kind of source, such as `compose`.
         let document = match (file.document.source_kind(None), owner.document.source_kind(None)) {
             (None, holder @ Some(_)) if !file.has_clients() => {
                 let metadata = ClientMetadata { holder, ..ClientMetadata::default() };
-                Arc::new(file.document.copy().with_metadata(metadata))
+                Arc::new(file.document.with_metadata(metadata))
             }
             _ => Arc::clone(&file.document),
         };
@@ -507,7 +510,7 @@ fn log_reading(file: &LoadedFile, context: &Context) {
         Interest::Excluded => "another file may depend on it, although it is excluded",
     };
     log::debug!("{name}: read{} because {why}", if gate::is_test(file, context) { " as a test" } else { "" });
-    for (part, classification) in file.classification.zip_parts(&file.document) {
+    for (part, classification) in file.classification.zip_clients(&file.document) {
         let layers = if part.is_part() { ", from all its layers" } else { "" };
         log::debug!("{name}: role {}{layers}: {}", classification.kind.name(), classification.because);
         if classification.is_checked() {

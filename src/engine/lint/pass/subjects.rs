@@ -12,8 +12,7 @@ use crate::{
     base::sort::sorted_unique,
     engine::lint::load::loaded::LoadedFile,
     input::{
-        client::split_own_name,
-        document::{Document, Entry},
+        client::{Client, ClientEntry, split_own_name},
         evidence::{guarantee_key, strong_value},
     },
     kafka::KeyId,
@@ -59,7 +58,8 @@ impl SubjectFinder {
 
     fn settings_of(&mut self, finding: &Finding, files: &[LoadedFile]) -> Vec<(String, MistakenValue)> {
         let client = files[finding.client.file].client(finding.client);
-        let flagged = finding.span.and_then(|span| files[finding.file.0].document.entry_at(span.start));
+        let flagged =
+            finding.span.and_then(|span| files[finding.file.0].document.whole().entry_at(span.start));
         let mut digest = |value: &str| {
             let cached = self.digests.entry((value.as_ptr().addr(), value.len()));
             *cached.or_insert_with(|| FixedState::default().hash_one(value))
@@ -67,7 +67,7 @@ impl SubjectFinder {
 
         // A framework's prefixes select its clients, but an application's prefix is only a name.
         let drops_prefix = client.classification.kind.is_client();
-        let settings = finding.keys.iter().map(|key| setting(key, drops_prefix, client.document, flagged));
+        let settings = finding.keys.iter().map(|key| setting(key, drops_prefix, client.client, flagged));
         sorted_unique(settings.map(|(key, text)| {
             let value = match text {
                 None => MistakenValue::Unset,
@@ -99,8 +99,8 @@ fn is_strong(finding: &Finding, name: &str, value: &str) -> bool {
 fn setting<'a>(
     raw_key: &str,
     drops_prefix: bool,
-    client: &'a Document,
-    flagged: Option<Entry<'a>>,
+    client: &'a Client,
+    flagged: Option<ClientEntry<'a>>,
 ) -> (String, Option<&'a str>) {
     let entry = client.last_by_raw_key(raw_key).or(flagged.filter(|entry| entry.raw_key() == raw_key));
     let name = entry.map_or(raw_key, |entry| entry.key);

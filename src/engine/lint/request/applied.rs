@@ -9,10 +9,14 @@ use std::{
 use super::{patches::Patches, release_spec::ReleaseSpec};
 use crate::{
     analysis::{finding::Severity, rule::ReleaseCertainty},
-    base::text::and_more,
-    base::version::{Family, VersionSet},
-    input::client::{ClientLibrary, LayeredClient, ReleaseSource},
-    input::document::{ClientKind, Document},
+    base::{
+        text::and_more,
+        version::{Family, VersionSet},
+    },
+    input::{
+        client::{Client, ClientLibrary, LayeredClient, ParsedFile, ReleaseSource},
+        document::ClientKind,
+    },
     kafka::Role,
     workspace::project::{Project, Selection, SettingSource, Settings},
 };
@@ -174,14 +178,25 @@ impl FileSettings {
         }
     }
 
-    /// Returns the releases for a document's clients. Releases declared in the document count unless a flag, an
-    /// override or a pipeline chose others.
+    /// Returns the releases of a client. Those that its file declares count unless a flag, an override or a pipeline
+    /// chose others.
     #[must_use]
-    pub fn releases_for(&self, document: &Document) -> ReleaseSelection {
-        let has_java = document.parts().iter().any(|part| part.family() == Family::Java);
-        let others = document.non_java_clients().filter_map(ReleaseSelection::for_non_java_client);
-        let selections = has_java.then(|| self.java_releases_in(document)).into_iter().chain(others);
-        selections.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
+    pub fn releases_for(&self, client: &Client) -> ReleaseSelection {
+        self.releases_for_all(std::slice::from_ref(client))
+    }
+
+    /// Returns the releases of all clients of a file together.
+    #[must_use]
+    pub fn releases_for_file(&self, file: &ParsedFile) -> ReleaseSelection {
+        self.releases_for_all(file.clients())
+    }
+
+    fn releases_for_all(&self, clients: &[Client]) -> ReleaseSelection {
+        let has_java = clients.iter().any(|client| client.family() == Family::Java);
+        let others =
+            clients.iter().filter_map(Client::non_java).filter_map(ReleaseSelection::for_non_java_client);
+        let selections = has_java.then(|| self.java_releases_in(clients)).into_iter().chain(others);
+        selections.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(clients))
     }
 
     /// Returns the releases of a file whose clients run in `host`, as connectors do in a worker.
@@ -230,19 +245,19 @@ impl FileSettings {
 
     /// Whether the release of this part of a file is a guess. Always false for a broker, which has no client
     /// release.
-    pub(crate) fn is_release_guessed(&self, part: &Document) -> bool {
+    pub(crate) fn is_release_guessed(&self, part: &Client) -> bool {
         let is_guess = |client: &LayeredClient| {
             client.release_source.is_assumed() || client.library == ClientLibrary::LibrdkafkaOrJava
         };
         part.client_kind() != Some(ClientKind::Broker)
-            && (part.non_java_clients().any(is_guess)
+            && (part.non_java().is_some_and(is_guess)
                 || self.is_release_newer(part)
                 || matches!(self.releases_for(part).from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear))
     }
 
     /// Whether the release of this part of a file is newer than all known releases.
-    pub(crate) fn is_release_newer(&self, part: &Document) -> bool {
-        match part.non_java_clients().next() {
+    pub(crate) fn is_release_newer(&self, part: &Client) -> bool {
+        match part.non_java() {
             Some(client) => client.release_source == ReleaseSource::Newer,
             None => {
                 self.build.is_release_newer
@@ -257,11 +272,11 @@ impl FileSettings {
     /// Returns the reason for a guessed release, if users need it even without `-v`: the build file is invalid, the
     /// release is newer than all known ones, or checks are skipped because the library is unclear.
     #[cfg(feature = "system")]
-    pub(crate) fn release_problem(&self, document: &Document) -> Option<ReleaseProblem> {
-        let is_library_unclear = |part: &Document| {
-            part.non_java_clients().any(|client| client.library == ClientLibrary::LibrdkafkaOrJava)
+    pub(crate) fn release_problem(&self, document: &ParsedFile) -> Option<ReleaseProblem> {
+        let is_library_unclear = |part: &Client| {
+            part.non_java().is_some_and(|client| client.library == ClientLibrary::LibrdkafkaOrJava)
         };
-        let mut guessed = document.parts_or_self().iter().filter(|part| self.is_release_guessed(part));
+        let mut guessed = document.clients().iter().filter(|part| self.is_release_guessed(part));
         let part = guessed
             .find(|part| self.build.is_invalid || self.is_release_newer(part) || is_library_unclear(part))?;
 
@@ -279,9 +294,9 @@ impl FileSettings {
     }
 
     /// Returns the guessed releases of a file's clients, if any.
-    pub(crate) fn guessed_releases(&self, document: &Document) -> Option<ReleaseSelection> {
+    pub(crate) fn guessed_releases(&self, document: &ParsedFile) -> Option<ReleaseSelection> {
         let guessed = document
-            .parts_or_self()
+            .clients()
             .iter()
             .filter(|part| self.is_release_guessed(part))
             .map(|part| self.releases_for(part));
@@ -289,7 +304,7 @@ impl FileSettings {
     }
 
     /// Returns the releases of all clients of a file, each of which may declare its own, and cites those declarations.
-    fn java_releases_in(&self, document: &Document) -> ReleaseSelection {
+    fn java_releases_in(&self, parts: &[Client]) -> ReleaseSelection {
         let fallback = self.default_releases();
         if self.certainty.is_exact || self.client_from == ReleaseOrigin::TooOld {
             return fallback;
@@ -299,7 +314,7 @@ impl FileSettings {
         let mut clients = VersionSet::NONE;
         let mut because = BTreeSet::new();
         let mut uses_fallback = false;
-        for part in document.parts_or_self() {
+        for part in parts {
             if part.client_kind() == Some(ClientKind::Broker) {
                 continue;
             }

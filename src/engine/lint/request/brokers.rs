@@ -10,8 +10,11 @@ use crate::{
     analysis::rule::{BrokerFacts, Fact},
     base::source::Source,
     engine::lint::Error,
-    input::document::{ClientKind, Document, Syntax},
-    input::reader,
+    input::{
+        client::ParsedFile,
+        document::{ClientKind, Syntax},
+        reader,
+    },
     kafka::{BrokerSetting, Role},
     model::classify::{Kind, classify},
 };
@@ -80,9 +83,10 @@ impl Brokers {
 
 /// Extracts the settings of a broker configuration. Any other document is an error, because it would look
 /// like a broker with default settings.
-fn extract_facts(document: &Document) -> Result<BrokerFacts, Error> {
+fn extract_facts(document: &ParsedFile) -> Result<BrokerFacts, Error> {
     // In UTF-16, this is usually the redirected output of `kafka-configs.sh`.
-    let document = document.decoded_as_utf16().unwrap_or(document);
+    let decoded = document.whole().decoded_as_utf16().map(ParsedFile::from);
+    let document = decoded.as_ref().unwrap_or(document);
     if !has_broker_settings(document) {
         let error = io::Error::other(
             "no broker setting found; expected server.properties, the output of kafka-configs.sh --describe --all, \
@@ -93,7 +97,7 @@ fn extract_facts(document: &Document) -> Result<BrokerFacts, Error> {
     Ok(BrokerFacts::of(document))
 }
 
-fn has_broker_settings(document: &Document) -> bool {
+fn has_broker_settings(document: &ParsedFile) -> bool {
     // The tables have only some broker settings, so others are recognised by the form of their names.
     let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
     let has_setting_form =
@@ -103,7 +107,7 @@ fn has_broker_settings(document: &Document) -> bool {
     let is_unclassified = classification.kind == Kind::NotKafka && document.syntax() == Syntax::Properties;
     classification.roles().contains(&Role::Broker)
         || document.parts().iter().any(|part| part.client_kind() == Some(ClientKind::Broker))
-        || document.entries().any(|entry| {
+        || document.whole().entries().any(|entry| {
             BrokerSetting::all().iter().any(|setting| setting.name == entry.key)
                 || (is_unclassified && has_setting_form(entry.key) && !entry.marked_value().contains(' '))
         })

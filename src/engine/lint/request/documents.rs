@@ -3,23 +3,27 @@
 use std::{collections::HashMap, sync::Arc};
 
 use super::files::{self, Input, InputSource};
-use crate::{base::source::Source, engine::lint::Error, input::document::Document, input::reader};
+use crate::{
+    base::source::Source,
+    engine::lint::Error,
+    input::{client::ParsedFile, reader},
+};
 
 /// A cache of parsed documents, keyed by display path.
 #[derive(Debug, Default)]
 pub struct DocumentCache {
-    cached: HashMap<String, Arc<Document>>,
-    seeds: HashMap<String, Arc<Document>>,
+    cached: HashMap<String, Arc<ParsedFile>>,
+    seeds: HashMap<String, Arc<ParsedFile>>,
 }
 
 impl DocumentCache {
     /// Creates a cache that reuses these documents for files whose contents are unchanged.
-    pub fn seeded_with(documents: impl Iterator<Item = Arc<Document>>) -> Self {
+    pub fn seeded_with(documents: impl Iterator<Item = Arc<ParsedFile>>) -> Self {
         Self { cached: HashMap::new(), seeds: index_by_name(documents) }
     }
 
     /// Returns a file's cached document, or reads it without adding it to the cache.
-    pub fn load(&self, input: &Input) -> Result<Arc<Document>, Error> {
+    pub fn load(&self, input: &Input) -> Result<Arc<ParsedFile>, Error> {
         let is_in_memory = matches!(input.place, InputSource::Given(_));
         if !is_in_memory && let Some(document) = self.cached.get(&input.shown) {
             return Ok(Arc::clone(document));
@@ -31,14 +35,14 @@ impl DocumentCache {
     }
 
     /// Returns a file's document and caches it for later calls.
-    pub fn load_and_cache(&mut self, input: &Input) -> Result<Arc<Document>, Error> {
+    pub fn load_and_cache(&mut self, input: &Input) -> Result<Arc<ParsedFile>, Error> {
         let document = self.load(input)?;
         self.insert_all([Arc::clone(&document)].into_iter());
         Ok(document)
     }
 
     /// Caches these documents, which then take precedence over earlier entries and the files on disk.
-    pub fn insert_all(&mut self, documents: impl Iterator<Item = Arc<Document>>) {
+    pub fn insert_all(&mut self, documents: impl Iterator<Item = Arc<ParsedFile>>) {
         self.cached.extend(index_by_name(documents));
     }
 
@@ -52,6 +56,6 @@ impl DocumentCache {
     }
 }
 
-fn index_by_name(documents: impl Iterator<Item = Arc<Document>>) -> HashMap<String, Arc<Document>> {
+fn index_by_name(documents: impl Iterator<Item = Arc<ParsedFile>>) -> HashMap<String, Arc<ParsedFile>> {
     documents.map(|document| (document.source().name().to_owned(), document)).collect()
 }

@@ -3,11 +3,14 @@
 use std::io::{self, Read};
 
 use crate::{
-    base::source::{Source, decode, decode_stream},
-    base::vfs::MAX_FILE_SIZE,
-    input::document::Document,
-    input::log,
-    input::reader,
+    base::{
+        source::{Source, decode, decode_stream},
+        vfs::MAX_FILE_SIZE,
+    },
+    input::{
+        client::{Client, ParsedFile},
+        log, reader,
+    },
 };
 
 /// Reads a stream into memory. If it exceeds the size limit, returns the configuration dumps for a log, and
@@ -43,12 +46,12 @@ pub(crate) fn condense(source: Source) -> Source {
 }
 
 /// Parses a condensed log or any other file.
-pub(crate) fn parse(source: Source) -> Document {
+pub(crate) fn parse(source: Source) -> ParsedFile {
     log::read(&source).unwrap_or_else(|| reader::parse(source))
 }
 
-pub(crate) fn has_started_client(document: &Document) -> bool {
-    document.parts().iter().filter_map(Document::client).any(|client| client.has_started)
+pub(crate) fn has_started_client(document: &ParsedFile) -> bool {
+    document.parts().iter().filter_map(Client::layered).any(|client| client.has_started)
 }
 
 /// Whether the text contains a log level, which identifies a log even before its first configuration dump.

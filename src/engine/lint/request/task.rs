@@ -7,13 +7,17 @@ use super::{
     files::Input,
 };
 use crate::{
-    base::source::{normalize_path, slash_path},
-    base::stage::Stage,
-    base::version::Family,
-    input::document::Document,
+    base::{
+        source::{normalize_path, slash_path},
+        stage::Stage,
+        version::Family,
+    },
+    input::client::ParsedFile,
     kafka::{KeyId, Role},
-    model::classify::{self, Classification, Kind},
-    model::family::is_librdkafka_by_keys_alone,
+    model::{
+        classify::{self, Classification, Kind},
+        family::is_librdkafka_by_keys_alone,
+    },
     workspace::project::SettingSource,
 };
 
@@ -29,7 +33,7 @@ pub struct Task {
 impl Task {
     /// Determines what the file configures. A configured role overrides the content, except for unrelated
     /// files found by a directory search.
-    pub fn classify(&self, document: &Document) -> Classification {
+    pub fn classify(&self, document: &ParsedFile) -> Classification {
         let classification = self.classify_with_detected_library(document);
         if self.forces_java_client(document, &classification) {
             return self.classify_as_java_client(document);
@@ -37,16 +41,16 @@ impl Task {
         classification
     }
 
-    fn classify_as_java_client(&self, document: &Document) -> Classification {
+    fn classify_as_java_client(&self, document: &ParsedFile) -> Classification {
         match &self.applied.role {
             Some((role, reason)) => classify::classify_as(document, *role, reason.clone()),
-            None => classify::classify_as_java_client(document),
+            None => classify::classify_as_java_client(document.whole()),
         }
     }
 
     /// Like [`Self::classify`], but does not treat a file with librdkafka's keys as a Java client just
     /// because a flag names a Java release.
-    pub(crate) fn classify_with_detected_library(&self, document: &Document) -> Classification {
+    pub(crate) fn classify_with_detected_library(&self, document: &ParsedFile) -> Classification {
         if self.applied.library != FileLibrary::ByContents {
             return self.classify_as_java_client(document);
         }
@@ -66,19 +70,19 @@ impl Task {
 
     /// Whether a pipeline names the file as a client. For a producer or a consumer, one of Kafka's keys is then enough
     /// evidence.
-    fn is_client_named_by_pipeline(&self, document: &Document) -> bool {
+    fn is_client_named_by_pipeline(&self, document: &ParsedFile) -> bool {
         match self.applied.role_in_pipeline() {
             None | Some(Role::Broker) => false,
             Some(Role::Producer | Role::Consumer) => {
-                document.entries().any(|entry| KeyId::named(entry.key).is_some())
+                document.whole().entries().any(|entry| KeyId::named(entry.key).is_some())
             }
-            Some(_) => document.entries().next().is_some(),
+            Some(_) => document.whole().entries().next().is_some(),
         }
     }
 
     /// Whether the project or `--client` forces a file with librdkafka's keys to be checked as a Java client, for which
     /// those keys are mistakes.
-    pub(crate) fn forces_java_client(&self, document: &Document, classification: &Classification) -> bool {
+    pub(crate) fn forces_java_client(&self, document: &ParsedFile, classification: &Classification) -> bool {
         let settings = &self.applied.settings;
         self.applied.library != FileLibrary::ByContents
             || (is_librdkafka_by_keys_alone(document, classification)

@@ -69,7 +69,7 @@ impl<'a> Assumptions<'a> {
 
         let source = file.document.source();
         let top = file.task.applied.project.root(&self.context.here);
-        let setters = keys_assumed_absent(finding, &file.document).filter_map(|key| {
+        let setters = keys_assumed_absent(finding, file.document.whole()).filter_map(|key| {
             Some((key.to_owned(), setter_in_code(key, source, top, &self.inventory.cache)?))
         });
         let Some((key, (setter, confirms))) = setters.min_by_key(|(_, (_, confirms))| *confirms) else {
@@ -97,7 +97,7 @@ impl<'a> Assumptions<'a> {
         let path = cache.path(file.document.source());
         let value = file.part(consumer).last(key).map(|entry| entry.marked_value());
         files.iter().flat_map(LoadedFile::parts).any(|part| {
-            part.client().is_some_and(|client| {
+            part.layered().is_some_and(|client| {
                 client.metadata.reader == Some(ClientKind::Consumer)
                     && client.deployment.module.as_ref().is_some_and(|module| path.starts_with(module))
                     && (client.may_override(key)
@@ -149,7 +149,7 @@ impl SetByBroker {
         let mentioning =
             sources.filter(|source| finders.iter().any(|finder| finder.find(source.bytes()).is_some()));
         Self(mentioning.map(reader::read).any(|document| {
-            classify(&document).zip_parts(&document).any(|(part, classification)| {
+            classify(&document).zip_clients(&document).any(|(part, classification)| {
                 classification.kind.role() == Some(Role::Broker) && part.last(key).is_some()
             })
         }))

@@ -7,8 +7,8 @@ use crate::{
     analysis::{
         finding::{FileId, Finding, Related},
         rule::{
-            BrokerFacts, CheckTarget, ClientPart, ConcernedClients, File, Options, ReleaseCertainty,
-            check_each_client, deduplicate,
+            BrokerFacts, CheckTarget, ClassifiedClient, ClientPart, ClientTarget, ConcernedClients, File,
+            FileTarget, Options, ReleaseCertainty, check_each_client, deduplicate,
         },
         suppress::{self, Suppressed},
     },
@@ -26,7 +26,7 @@ use crate::{
             task::Task,
         },
     },
-    input::document::Document,
+    input::client::{Client, ParsedFile},
     model::{classify::Classification, resolve::ClientConfig},
 };
 
@@ -120,13 +120,15 @@ impl Context {
         let options = self.options(task);
         let findings = self.run_rules(task, file, clients);
 
-        let mut selected = deduplicate(findings, file.document);
+        let mut selected = deduplicate(findings, file.parsed);
         selected.retain(|finding| task.applied.selection.is_selected(finding));
         for finding in &mut selected {
-            add_use_locations(finding, file.document);
+            add_use_locations(finding, file.parsed);
         }
 
-        let (mut findings, suppressed) = if task.applied.project.allows_comments() {
+        // A client that is checked apart from its file has none of the file's comments.
+        let has_comments = task.applied.project.allows_comments() && file.parsed.whole().layered().is_none();
+        let (mut findings, suppressed) = if has_comments {
             suppress::apply(file, clients, &options, selected)
         } else {
             (selected, Vec::new())
@@ -149,11 +151,11 @@ impl Context {
         applied.certainty = ReleaseCertainty { is_exact: true, ..ReleaseCertainty::default() };
         let task = &Task { input: task.input.clone(), applied: Arc::new(applied) };
 
-        let mut by_part = vec![Vec::new(); file.document.parts().len().max(1)];
+        let mut by_part = vec![Vec::new(); file.parsed.parts().len().max(1)];
         for mut finding in self.run_rules(task, file, releases) {
             let client = finding.client.part;
-            let part = &file.document.parts_or_self()[client];
-            finding.name_remaining_steps(&ConcernedClients::only(ClientPart { part, file: file.document }));
+            let part = &file.parsed.clients()[client];
+            finding.name_remaining_steps(&ConcernedClients::only(ClientPart { part, file: file.parsed }));
             if task.applied.selection.is_selected(&finding) {
                 task.applied.selection.adjust(&mut finding);
                 by_part[client].push(finding);
@@ -163,7 +165,7 @@ impl Context {
         if !task.applied.project.allows_comments() {
             return ClientFindings(by_part);
         }
-        let unsuppressed = |findings| suppress::silence(file.document, file.id, findings).0;
+        let unsuppressed = |findings| suppress::silence(file.parsed.document(), file.id, findings).0;
         ClientFindings(by_part.into_iter().map(unsuppressed).collect())
     }
 
@@ -175,9 +177,9 @@ impl Context {
     /// Runs the rules on each client of a file and returns the findings.
     pub(crate) fn run_rules(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Finding> {
         let mut findings = self.findings_as_read(task, file, releases);
-        second_reading::apply(&mut findings, file.document, &|document| {
+        second_reading::apply(&mut findings, file.parsed, &|document| {
             let classification = &task.classify(document);
-            self.findings_as_read(task, &File { id: file.id, part: 0, document, classification }, releases)
+            self.findings_as_read(task, &File { id: file.id, parsed: document, classification }, releases)
         });
         findings
     }
@@ -190,7 +192,7 @@ impl Context {
         let origin = task.applied.client_from;
         let is_newer = matches!(origin, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)
             && task.applied.build.is_release_newer;
-        guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut findings);
+        guessed_release::downgrade_for_newer_release(file.parsed, is_newer, &mut findings);
 
         // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
         if !is_newer && matches!(origin, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
@@ -202,19 +204,35 @@ impl Context {
         findings
     }
 
-    /// Builds the rule target for a file or one of its clients, using its path and the project settings.
-    pub(crate) fn target<'a>(&self, task: &Task, file: &File<'a>, releases: VersionSet) -> CheckTarget<'a> {
+    /// Builds the rule target for a file, using its path and the project settings.
+    pub(crate) fn target<'a>(&self, task: &Task, file: &File<'a>, releases: VersionSet) -> FileTarget<'a> {
+        self.target_of(task, *file, file.parsed.clients(), releases)
+    }
+
+    /// Builds the rule target for one client of a file, like [`Self::target`].
+    pub(crate) fn client_target<'a>(
+        &self,
+        task: &Task,
+        client: ClassifiedClient<'a>,
+        releases: VersionSet,
+    ) -> ClientTarget<'a> {
+        self.target_of(task, client, std::slice::from_ref(client.client), releases)
+    }
+
+    fn target_of<T: Copy>(
+        &self,
+        task: &Task,
+        subject: T,
+        clients: &[Client],
+        releases: VersionSet,
+    ) -> CheckTarget<T> {
         CheckTarget {
-            is_release_guessed: file
-                .document
-                .parts_or_self()
-                .iter()
-                .any(|part| task.applied.is_release_guessed(part)),
+            is_release_guessed: clients.iter().any(|client| task.applied.is_release_guessed(client)),
             is_role_given: task.applied.role.is_some(),
             is_test: task.is_test(&self.here),
             is_beside_streams: task.applied.build.uses_streams,
             path_stage: task.path_stage(&self.here),
-            ..CheckTarget::new(file, releases)
+            ..CheckTarget::new(subject, releases)
         }
     }
 
@@ -228,7 +246,7 @@ impl Context {
     }
 
     /// Checks a file in isolation. If no rule applies to it, returns only its classification as the error.
-    pub fn check_file(&self, task: &Task, document: &Document) -> Result<FileCheckResult, Classification> {
+    pub fn check_file(&self, task: &Task, document: &ParsedFile) -> Result<FileCheckResult, Classification> {
         let classification = task.classify(document);
         if !classification.is_checked()
             || document.is_skipped()
@@ -237,7 +255,7 @@ impl Context {
             return Err(classification);
         }
 
-        let file = File { id: FileId(0), part: 0, document, classification: &classification };
+        let file = File { id: FileId(0), parsed: document, classification: &classification };
         let (findings, suppressed) = self.findings(task, &file, task.applied.clients);
         let differing = self.patch_differences(task, &file);
         Ok(FileCheckResult { classification, findings, suppressed, differing })
@@ -248,8 +266,8 @@ impl Context {
 const MAX_USES: usize = 3;
 
 /// Adds "used here" locations to a finding whose setting is defined once and reused elsewhere in the file.
-pub(crate) fn add_use_locations(finding: &mut Finding, document: &Document) {
-    let uses = finding.span.map(|span| document.uses(span)).unwrap_or_default();
+pub(crate) fn add_use_locations(finding: &mut Finding, document: &ParsedFile) {
+    let uses = finding.span.map(|span| document.document().uses(span)).unwrap_or_default();
     let related = |span| Related { file: finding.file, span, message: "used here".into() };
     finding.related.extend(uses.into_iter().take(MAX_USES).map(related));
 }

@@ -26,10 +26,7 @@ use crate::{
             pipeline_members::ClientIndex,
         },
     },
-    input::{
-        client::LayeredClient,
-        document::{Document, Host},
-    },
+    input::client::{Client, Host, LayeredClient},
     kafka::Role,
     txn_window::keys::may_affect_window,
 };
@@ -42,12 +39,12 @@ pub(crate) struct DeployedClient {
     /// The client in the further declared environments that have the same window.
     pub(crate) merged: Vec<ClientId>,
     /// The further environments, branches and containers that have the same window. Their limits on a pause may differ.
-    pub(crate) variants: Vec<(Arc<Task>, Arc<Document>)>,
+    pub(crate) variants: Vec<(Arc<Task>, Client)>,
     /// Whether a requested file affects the client.
     pub(crate) is_affected: bool,
     /// The roles of the client's configuration, which may include a framework role.
     pub(crate) roles: Vec<Role>,
-    pub(crate) config: (Arc<Task>, Arc<Document>),
+    pub(crate) config: (Arc<Task>, Client),
     /// The clients in code that load the client's plain file.
     pub(crate) loaders: Vec<Configuration>,
     /// Whether that file may also reach a producer that is not among its loaders.
@@ -55,10 +52,10 @@ pub(crate) struct DeployedClient {
     /// For a client in code, the clients of the plain files that it loads.
     pub(crate) loaded_files: Vec<ClientId>,
     /// The Connect worker, if the client belongs to a connector.
-    pub(crate) worker: Option<(Arc<Task>, Arc<Document>)>,
+    pub(crate) worker: Option<(Arc<Task>, Client)>,
     pub(crate) brokers: BrokerFacts,
     /// The consumers whose offsets the producer may commit.
-    pub(crate) consumers: Vec<(Arc<Task>, Arc<Document>)>,
+    pub(crate) consumers: Vec<(Arc<Task>, Client)>,
     pub(crate) pairing: Pairing,
     /// Whether a requested file affects one of those consumers.
     pub(crate) has_affected_consumer: bool,
@@ -75,7 +72,7 @@ pub(crate) struct DeployedClient {
 
 impl DeployedClient {
     /// Returns the part that holds the client's settings.
-    pub(crate) fn document(&self) -> &Document {
+    pub(crate) fn document(&self) -> &Client {
         let (_, document) = &self.config;
         document
     }
@@ -89,7 +86,7 @@ impl DeployedClient {
 /// The configuration of any client or broker, with its roles.
 pub(crate) struct Configuration {
     pub(crate) task: Arc<Task>,
-    pub(crate) document: Arc<Document>,
+    pub(crate) document: Client,
     pub(crate) roles: Vec<Role>,
 }
 
@@ -98,7 +95,7 @@ impl Configuration {
         let file = &inventory.files[id.file];
         Self {
             task: Arc::clone(&file.task),
-            document: file.part(id).shared_copy(),
+            document: file.part(id).clone(),
             roles: file.client(id).classification.roles(),
         }
     }
@@ -131,10 +128,10 @@ impl DeployedClients {
     ) -> Self {
         let Inventory { files, links, cache, .. } = inventory;
         let document = |id: ClientId| id.document(files);
-        let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).shared_copy());
+        let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).clone());
         let is_affected = |id: &ClientId| files[id.file].affected[id.part];
         let paths = |id: ClientId| {
-            let sources = document(id).client().into_iter().flat_map(LayeredClient::sources);
+            let sources = document(id).layered().into_iter().flat_map(LayeredClient::sources);
             sorted_unique(sources.chain([document(id).source()]).map(|source| cache.path(source)))
         };
 
@@ -182,7 +179,7 @@ impl DeployedClients {
                 let in_file = document(id).brokers().iter().map(|part| &file.parts()[*part]);
                 let brokers = match (context.options(&file.task).facts, broker) {
                     (given, _) if given != *BrokerFacts::NONE => given,
-                    (_, Some(broker)) => BrokerFacts::of(broker),
+                    (_, Some(broker)) => BrokerFacts::of_broker(broker),
                     (_, None) => BrokerFacts::from_brokers(
                         in_file.chain(nearby.get(&id).into_iter().flatten().copied()),
                     ),
@@ -268,7 +265,7 @@ impl DeployedClients {
 /// The clients that each producer of a plain file is grouped with.
 #[derive(Default)]
 struct Neighbours<'a> {
-    brokers: HashMap<ClientId, Vec<&'a Document>>,
+    brokers: HashMap<ClientId, Vec<&'a Client>>,
     consumers: HashMap<ClientId, Vec<ClientId>>,
 }
 
@@ -359,7 +356,7 @@ fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory
 
 fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<PathBuf> {
     let declared = files.iter().filter(|file| file.is_declared).map(|file| &file.document);
-    let clients = declared.clone().flat_map(|file| file.parts()).filter_map(Document::declared);
+    let clients = declared.clone().flat_map(|file| file.parts()).filter_map(Client::declared);
     let loaded: HashSet<_> =
         clients.flat_map(|client| &client.files).map(|layer| layer.file.name()).collect();
     let unused = declared.filter(|file| !loaded.contains(file.source().name()));
@@ -385,7 +382,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
             (listed.id(), listed.location(), listed.title(), listed.unread.clone()),
             settings.collect::<Vec<_>>(),
             listed.guarantees.iter().map(|guarantee| guarantee.answer.holds).collect::<Vec<_>>(),
-            document.client().is_some_and(LayeredClient::is_open),
+            document.layered().is_some_and(LayeredClient::is_open),
         );
 
         let equal = positions.entry(key).or_default();

@@ -10,8 +10,8 @@ use crate::{
     base::{rule_id, stage::Stage},
     engine::lint::load::{inventory::Inventory, loaded::layered_clients},
     input::{
-        client::{LayeredClient, Workload},
-        document::{ContainerId, Document},
+        client::{Client, LayeredClient, Workload},
+        document::ContainerId,
         reader::{configured_module, is_compose},
     },
     kafka::key,
@@ -21,7 +21,7 @@ use crate::{
 /// A module's client as one container runs it.
 #[derive(Clone, Copy)]
 struct Deployed<'a> {
-    part: &'a Document,
+    part: &'a Client,
     client: &'a LayeredClient,
     container: &'a ContainerId,
 }
@@ -34,7 +34,7 @@ pub(crate) struct ClientsInContainers<'a>(OnceLock<HashMap<&'a Path, Vec<Deploye
 /// does so if the protocol is only a fallback, unless such a workload, or a Compose file for production, is seen to run with it.
 pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     finding: &mut Finding,
-    part: &Document,
+    part: &Client,
     inventory: &'a Inventory,
     in_containers: &ClientsInContainers<'a>,
 ) {
@@ -42,7 +42,7 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     if ![rule_id::SASL_SETTINGS_UNREAD, rule_id::SECURITY_PROTOCOL_MISSING].contains(&rule) {
         return;
     }
-    let Some(client) = part.client() else { return };
+    let Some(client) = part.layered() else { return };
 
     // The finding of a workload is about what really runs.
     if runs_in_workload(client) {
@@ -103,19 +103,19 @@ fn may_get_unread_variables(client: &LayeredClient) -> bool {
     client.unread_sources().next().is_some()
 }
 
-fn has_fallback_protocol(part: &Document) -> bool {
+fn has_fallback_protocol(part: &Client) -> bool {
     part.last(key::SECURITY_PROTOCOL.name())
         .is_some_and(|entry| entry.known_value().is_some() && is_fallback(entry))
 }
 
 /// Returns the workloads that run the profiles of `part`, or `None` unless each profile has one.
 fn running_profiles_of<'a>(
-    part: &Document,
+    part: &Client,
     mut workloads: Vec<&'a Deployed<'a>>,
 ) -> Option<Vec<&'a Deployed<'a>>> {
     // Every workload loads the settings without a profile.
-    if let Some(label) = part.profile(None) {
-        let active = part.client()?.application.profiles.active.iter().map(String::as_str);
+    if let Some(label) = part.profile() {
+        let active = part.layered()?.application.profiles.active.iter().map(String::as_str);
         let mut names: Vec<_> = label.split(',').chain(active).collect();
         names.retain(|name| !Stage::preferring_production(name).is_early());
 
@@ -182,7 +182,7 @@ impl Deployed<'_> {
     }
 
     fn profiles(&self) -> impl Iterator<Item = &str> {
-        let label = self.part.profile(None).into_iter().flat_map(|names| names.split(','));
+        let label = self.part.profile().into_iter().flat_map(|names| names.split(','));
         label.chain(self.client.application.profiles.active.iter().map(String::as_str))
     }
 

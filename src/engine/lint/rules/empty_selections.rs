@@ -34,7 +34,10 @@ use crate::{
         },
         request::{file_request::FileRequest, files::named_input, lookup::Lookup, task::Task},
     },
-    input::document::{Document, ServiceName, Syntax, unparsed_document},
+    input::{
+        client::Client,
+        document::{ServiceName, Syntax, unparsed_document},
+    },
     kafka::Role,
     model::classify::Kind,
     workspace::{
@@ -134,7 +137,7 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
     {
         for (part, service) in clients(file) {
             let mentioned =
-                part.client().into_iter().flat_map(|client| client.application.profiles.mentioned());
+                part.layered().into_iter().flat_map(|client| client.application.profiles.mentioned());
             let identities = file.unread_clients.get().into_iter().flatten().map(|(_, identity)| identity);
             let rendered =
                 identities.chain([part.identity()]).filter_map(|identity| identity.rendered.as_ref());
@@ -167,14 +170,14 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
 }
 
 /// Returns the read and unread clients of a file, each with its service.
-fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Document, ServiceName<'_>)> {
-    let parts = file.classification.zip_parts(&file.document).filter(|(part, kind)| {
+fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Client, ServiceName<'_>)> {
+    let parts = file.classification.zip_clients(&file.document).filter(|(part, kind)| {
         file.has_clients()
             && kind.roles() != [Role::Broker]
-            && part.client().is_none_or(|client| !client.is_test)
+            && part.layered().is_none_or(|client| !client.is_test)
     });
-    let unread =
-        unread::required_unread_clients(file).map(|(_, identity)| (&*file.document, identity.service_name()));
+    let unread = unread::required_unread_clients(file)
+        .map(|(_, identity)| (file.document.whole(), identity.service_name()));
     parts.map(|(part, _)| (part, part.identity().service_name())).chain(unread)
 }
 
@@ -216,7 +219,7 @@ fn add_finding(
         report.files.insert(
             id,
             ReportedFile {
-                document: Arc::new(document),
+                document: Arc::new(document.into()),
                 role: Kind::NotKafka.name(),
                 roles: Vec::new(),
                 role_because: "it declares requirements".into(),

@@ -41,8 +41,8 @@ use crate::{
         },
     },
     input::{
-        client::EvidenceLevel,
-        document::{ClientIdentity, Document, Gap, ServiceName},
+        client::{Client, EvidenceLevel},
+        document::{ClientIdentity, Gap, ServiceName},
         layout::MAIN_RESOURCES,
     },
 };
@@ -88,7 +88,7 @@ pub(crate) fn check_requirements_and_gaps(
         let not_read = |requirement: &Arc<Requirement>| {
             requirement.unverified_finding(id, gap, Some(unread_key(file, gap)))
         };
-        let requirements = select_requirements(file, &file.document, identity, inventory, lookup);
+        let requirements = select_requirements(file, file.document.whole(), identity, inventory, lookup);
         findings.extend(requirements.iter().filter_map(not_read));
     }
     if fails_on_gaps {
@@ -98,7 +98,7 @@ pub(crate) fn check_requirements_and_gaps(
         }
     }
 
-    let clients = file.task.applied.releases_for(&file.document).clients;
+    let clients = file.task.applied.releases_for_file(&file.document).clients;
     for finding in &mut findings {
         finding.clients = clients;
     }
@@ -166,14 +166,14 @@ fn record_shortfalls(file: &LoadedFile, findings: &[Finding], evaluation: &mut E
 /// Returns the requirements for a part of `file`, or for one of its gaps, which has its own `identity`.
 fn select_requirements(
     file: &LoadedFile,
-    part: &Document,
+    part: &Client,
     identity: &ClientIdentity,
     inventory: &Inventory,
     lookup: &Lookup,
 ) -> Vec<Arc<Requirement>> {
     // A failed render may hide any service, and so may a file that names several.
     let has_failed = identity.rendered.as_ref().is_some_and(|environment| environment.has_failed);
-    let is_shared = part.client().is_none() && file.named_modules.len() > 1;
+    let is_shared = part.layered().is_none() && file.named_modules.len() > 1;
     let service = (!has_failed && !is_shared).then_some(identity.service_name());
 
     let requirements_of = |path: &Path, service: Option<ServiceName<'_>>| {
@@ -208,7 +208,7 @@ pub(crate) fn window_gap_finding(
     let details = Details::new([(Argument::Fault, gap.reason.clone())]);
     let finding = Finding {
         client,
-        clients: task.applied.releases_for(document).clients,
+        clients: task.applied.releases_for_file(document).clients,
         ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
     };
     lookup.fails_on_unchecked(&task.applied.project).then_some(finding)
@@ -232,19 +232,19 @@ pub(crate) fn has_requirements(inventory: &Inventory, lookup: &Lookup) -> bool {
 /// client or calls the client's factory.
 pub(super) fn selecting_paths(
     file: &LoadedFile,
-    part: &Document,
+    part: &Client,
     inventory: &Inventory,
     lookup: &Lookup,
 ) -> Vec<PathBuf> {
     let mut paths = vec![normalize_path(lookup.here.join(file.name()))];
-    if part.client().is_none() {
+    if part.layered().is_none() {
         paths.extend(file.named_modules.iter().map(|module| module.join(MAIN_RESOURCES)));
     }
     if let Some(rendered) = inventory.renders.of_client(part) {
         paths.extend(contributing_paths(rendered, inventory));
     }
 
-    let Some(client) = part.client() else { return paths };
+    let Some(client) = part.layered() else { return paths };
     paths.extend(client.deployment.module.iter().map(|module| module.join(MAIN_RESOURCES)));
     paths.extend(
         client
@@ -276,7 +276,7 @@ fn contributing_paths(file: &RenderedFile, inventory: &Inventory) -> Vec<PathBuf
     if file.environment.has_failed {
         let text: String = file.render.texts().map(|(_, text)| text).collect();
         let words: BTreeSet<_> = text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).collect();
-        let is_mentioned = |part: &Document| {
+        let is_mentioned = |part: &Client| {
             let name = part.identity().service_name().short;
             part.identity().rendered.is_none() && !name.is_empty() && words.contains(name)
         };
@@ -338,7 +338,7 @@ fn list_parts(
             client.is_release_assumed = applied.is_release_guessed(part);
             client.is_release_in_doubt = applied.certainty.in_doubt_for(part).overlaps(client.releases);
             client.is_release_newer = applied.is_release_newer(part);
-            client.project_facts.is_complete = applied.complete && part.client().is_some();
+            client.project_facts.is_complete = applied.complete && part.layered().is_some();
             // Without this rule, saved windows are not looked up.
             client.needs_window &=
                 applied.selection.rules.contains(FileRule::TransactionTimeoutDoesNotFit.into());
@@ -353,7 +353,7 @@ fn list_parts(
         unread_role: gap.role,
         is_outside_source: gap.is_outside,
         keys: vec![unread_key(file, gap)],
-        ..ListedClient::unresolved(&file.document, gap.span, gap.reason.clone(), evidence)
+        ..ListedClient::unresolved(file.document.whole(), gap.span, gap.reason.clone(), evidence)
     }));
     clients
 }

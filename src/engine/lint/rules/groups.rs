@@ -9,7 +9,7 @@ use super::{context::Context, members::Member, siblings::Siblings};
 use crate::{
     analysis::{
         finding::{ClientId, Finding},
-        rule::{BrokerFacts, File, Options, check_against_broker, check_application, check_group},
+        rule::{BrokerFacts, Options, check_against_broker, check_application, check_group},
     },
     base::{rule_id, sort::group_by_key, source::normalize_path},
     engine::lint::load::loaded::LoadedFile,
@@ -72,7 +72,7 @@ impl<'a> ClientGroup<'a> {
 
     pub(crate) fn clients(&self, files: &[LoadedFile]) -> Vec<ClientId> {
         let parts = |&id: &ClientId| {
-            let count = member_input(id, files).document.parts_or_self().len();
+            let count = if is_one_client(id, files) { 1 } else { files[id.file].parts().len() };
             (id.part..id.part + count).map(move |part| ClientId { part, ..id })
         };
         match self {
@@ -84,18 +84,16 @@ impl<'a> ClientGroup<'a> {
 
     /// Runs the cross-client rules on the group.
     pub(crate) fn check(&self, files: &[LoadedFile], context: &Context) -> Vec<Finding> {
-        let members: Vec<File<'_>> = match self {
-            Self::Files(members) | Self::Pipeline(members, _) => {
-                members.iter().map(|id| member_input(*id, files)).collect()
-            }
-            _ => self.clients(files).into_iter().map(|id| files[id.file].client(id)).collect(),
+        let (members, has_files) = match self {
+            Self::Files(members) | Self::Pipeline(members, _) => (members.clone(), true),
+            _ => (self.clients(files), false),
         };
         log::debug!(
             "checked together: {:?}",
-            members.iter().map(|member| member.document.source().name()).collect::<Vec<_>>()
+            members.iter().map(|id| files[id.file].document.source().name()).collect::<Vec<_>>()
         );
 
-        let mut options: Options = context.options(&files[members[0].id.0].task);
+        let mut options: Options = context.options(&files[members[0].file].task);
         match self {
             Self::Files(_) => options.facts = context.facts.clone().unwrap_or_default(),
             Self::Pipeline(_, facts) => {
@@ -105,15 +103,22 @@ impl<'a> ClientGroup<'a> {
         }
 
         let mut targets = Vec::new();
-        for member in members {
-            let task = &files[member.id.0].task;
+        for id in members {
+            let file = &files[id.file];
+            let task = &file.task;
             options.rules.add(task.applied.selection.rules);
-            targets.push(context.target(task, &member, task.applied.releases_for(member.document).clients));
+            if has_files && !is_one_client(id, files) {
+                let releases = task.applied.releases_for_file(&file.document).clients;
+                targets.extend(context.target(task, &file.rule_input(id.file), releases).group_members());
+            } else {
+                let releases = task.applied.releases_for(file.part(id)).clients;
+                targets.push(context.client_target(task, file.client(id), releases));
+            }
         }
 
         match self {
             Self::Application(_) => check_application(&targets, &options),
-            Self::Cluster(_) => check_against_broker(&targets[0], targets[1].file.document, &options),
+            Self::Cluster(_) => check_against_broker(&targets[0], targets[1].subject.client, &options),
             Self::Pipeline(..) => {
                 let mut findings = check_group(&targets, &options);
                 // The step `boundary` decides this rule for all clients of a pipeline.
@@ -125,14 +130,10 @@ impl<'a> ClientGroup<'a> {
     }
 }
 
-/// Returns the client that a member stands for, or else its file with all parts.
-fn member_input(id: ClientId, files: &[LoadedFile]) -> File<'_> {
+/// Whether a member stands for one client, instead of its file with all parts.
+fn is_one_client(id: ClientId, files: &[LoadedFile]) -> bool {
     let file = &files[id.file];
-    if file.is_declared || file.plain_role(id.part).is_some() {
-        file.client(id)
-    } else {
-        file.rule_input(id.file)
-    }
+    file.is_declared || file.plain_role(id.part).is_some()
 }
 
 fn checked_files(files: &[LoadedFile]) -> impl Iterator<Item = (usize, &LoadedFile)> {
@@ -144,8 +145,8 @@ fn multi_file_applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<Cli
     let mut members = Vec::new();
     for (file, loaded) in checked_files(files) {
         for (part, document) in loaded.parts().iter().enumerate() {
-            if let Some(name) = document.client().and_then(|client| client.application.id.as_deref()) {
-                members.push(((name, document.profile(None)), ClientId { file, part }));
+            if let Some(name) = document.layered().and_then(|client| client.application.id.as_deref()) {
+                members.push(((name, document.profile()), ClientId { file, part }));
             }
         }
     }

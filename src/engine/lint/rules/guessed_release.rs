@@ -8,13 +8,13 @@ use std::{
 use crate::{
     analysis::{
         finding::{ClientId, Finding, Outcome, Severity},
-        rule::{CheckTarget, DowngradeReason, Options, check_each_client, definition::PolicyFlag, rule},
+        rule::{DowngradeReason, FileTarget, Options, check_each_client, definition::PolicyFlag, rule},
     },
     base::{
         source::Span,
         version::{Version, VersionSet, release},
     },
-    input::{client::ReleaseSource, document::Document},
+    input::client::{ParsedFile, ReleaseSource},
     kafka::{KeyId, Role},
     model::effective::exists,
 };
@@ -30,11 +30,11 @@ const LAST_WITH_SCALA_CLIENTS: Version = release!("1.1.1");
 /// Downgrades findings in a file whose release is unknown. A finding becomes an info if a likely release
 /// accepts its settings, and an error remains an error only if the client fails on every compared release.
 pub(super) fn downgrade_for_guessed_release(
-    target: &CheckTarget<'_>,
+    target: &FileTarget<'_>,
     options: &Options,
     findings: &mut [Finding],
 ) {
-    let is_scala = target.file.classification.is_scala;
+    let is_scala = target.subject.classification.is_scala;
     let mut likely: VersionSet = LIKELY_RELEASES.into_iter().collect();
     if is_scala {
         likely = likely.union(VersionSet::one(LAST_WITH_SCALA_CLIENTS));
@@ -53,7 +53,7 @@ pub(super) fn downgrade_for_guessed_release(
         let is_removed = PolicyFlag::RemovedSetting.applies_to(finding);
         if finding.severity == Severity::Info
             || !(is_removed || is_scala || may_vary_by_release(finding))
-            || declares_release(target.file.document, finding)
+            || declares_release(target.subject.parsed, finding)
         {
             return None;
         }
@@ -106,13 +106,13 @@ pub(super) fn downgrade_for_guessed_release(
 /// Downgrades the findings about unknown keys if the client's release is newer than all known releases.
 /// `is_java_newer` specifies whether the file's Java clients have such a release.
 pub(super) fn downgrade_for_newer_release(
-    document: &Document,
+    document: &ParsedFile,
     is_java_newer: bool,
     findings: &mut [Finding],
 ) {
     for finding in findings {
-        let Some(part) = document.parts_or_self().get(finding.client.part) else { continue };
-        let is_newer = match part.non_java_clients().next() {
+        let Some(part) = document.clients().get(finding.client.part) else { continue };
+        let is_newer = match part.non_java() {
             Some(client) => client.release_source == ReleaseSource::Newer,
             None => is_java_newer,
         };
@@ -217,6 +217,6 @@ fn spans(finding: &Finding) -> impl Iterator<Item = Option<Span>> {
 }
 
 /// Whether the part of the file that contains a finding declares its release.
-fn declares_release(document: &Document, finding: &Finding) -> bool {
-    finding.span.and_then(|span| document.part_at(span.start)).unwrap_or(document).release().is_some()
+fn declares_release(document: &ParsedFile, finding: &Finding) -> bool {
+    finding.span.and_then(|span| document.part_at(span.start)).unwrap_or(document.whole()).release().is_some()
 }

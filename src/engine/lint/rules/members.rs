@@ -94,7 +94,7 @@ impl<'a> Member<'a> {
 
     pub(super) fn value(self, name: &str) -> Option<&'a str> {
         let client = self.file.client(self.id);
-        let settings = client.classification.views.first()?.settings(client.document);
+        let settings = client.classification.views.first()?.settings(client.client);
         settings.filter(|(key, _)| *key == name).last().map(|(_, entry)| entry.marked_value())
     }
 }

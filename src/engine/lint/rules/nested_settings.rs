@@ -22,7 +22,10 @@ use crate::{
             release_spec::ReleaseSpec,
         },
     },
-    input::document::{Document, Gap, GapKind},
+    input::{
+        client::Client,
+        document::{Gap, GapKind},
+    },
     model::classify::{classify, classify_as},
     workspace::{
         build_files::bindings::release_of,
@@ -44,7 +47,7 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<Finding> {
     let document = &*file.document;
     let before = expected.map_or_else(|| classify(document), |role| classify_as(document, role, "")).roles();
     let now = file.classification.roles();
-    let span = document.entries().next().map(|entry| entry.span());
+    let span = document.document().entries().next().map(|entry| entry.span());
     let requirements = outer.requirements_of(path, Some(file.parts()[0].identity().service_name()));
 
     let hidden = requirements.iter().filter_map(|requirement| {
@@ -61,7 +64,7 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<Finding> {
 /// that the client would have without that setting, and the requirements that it inherits.
 pub(super) fn overruled_releases(
     file: &LoadedFile,
-    part: &Document,
+    part: &Client,
     inventory: &Inventory,
     lookup: &Lookup,
 ) -> Option<(VersionSet, Vec<Arc<Requirement>>)> {
@@ -91,7 +94,7 @@ pub(super) fn overruled_releases(
         }
     } else {
         let path = inventory.cache.path(file.document.source());
-        release_of(part.client()?.library, applied.built_file(&path).parent()?, &inventory.cache)
+        release_of(part.layered()?.library, applied.built_file(&path).parent()?, &inventory.cache)
             .map(|selected| selected.release.releases)
     };
 
@@ -103,7 +106,7 @@ pub(super) fn overruled_releases(
 /// Returns the last own file of a client that inherits requirements, with its project.
 fn find_nested_project<'a>(
     file: &'a LoadedFile,
-    part: &'a Document,
+    part: &'a Client,
     lookup: &Lookup,
 ) -> Option<(&'a Path, Arc<Project>)> {
     let declared = part.declared().into_iter().flat_map(|client| client.own_files().rev());

@@ -5,10 +5,7 @@ use std::collections::HashMap;
 use crate::{
     analysis::finding::ClientId,
     engine::lint::load::loaded::LoadedFile,
-    input::{
-        client::{LayeredClient, OffsetRoute},
-        document::Document,
-    },
+    input::client::{Client, LayeredClient, OffsetRoute},
     kafka::Role,
 };
 
@@ -30,7 +27,7 @@ pub(super) struct ServiceClients<'a>(HashMap<&'a str, Vec<Member<'a>>>);
 struct Member<'a> {
     id: ClientId,
     role: Role,
-    document: &'a Document,
+    document: &'a Client,
 }
 
 impl<'a> ServiceClients<'a> {
@@ -40,7 +37,7 @@ impl<'a> ServiceClients<'a> {
             for (part, document) in loaded.parts().iter().enumerate() {
                 let is_left_out =
                     |client: &LayeredClient| client.is_unused || client.is_test || client.is_unattached();
-                if document.client().is_some_and(is_left_out) {
+                if document.layered().is_some_and(is_left_out) {
                     continue;
                 }
 
@@ -53,22 +50,22 @@ impl<'a> ServiceClients<'a> {
         Self(services)
     }
 
-    pub(super) fn consumers_of(&self, id: ClientId, producer: &Document) -> (Pairing, Vec<ClientId>) {
+    pub(super) fn consumers_of(&self, id: ClientId, producer: &Client) -> (Pairing, Vec<ClientId>) {
         let mut peers = self.0.get(&*producer.identity().service).cloned().unwrap_or_default();
-        if let Some(client) = producer.client() {
-            peers.retain(|peer| peer.document.client().is_none_or(|other| may_run_together(other, client)));
+        if let Some(client) = producer.layered() {
+            peers.retain(|peer| peer.document.layered().is_none_or(|other| may_run_together(other, client)));
         }
 
         // Every client has a link to each call in its module, so the calls of other producers are ruled out first.
         let other_producers = peers.iter().filter(|peer| peer.role == Role::Producer && peer.id != id);
         let links = other_producers
-            .filter_map(|peer| peer.document.client())
+            .filter_map(|peer| peer.document.layered())
             .flat_map(|client| &client.commits.offset_links);
         let taken: Vec<_> = links.filter(|link| link.is_certain).map(|link| &link.route).collect();
 
         let mut pairing = Pairing::Nearby;
         let mut paired = Vec::new();
-        for link in producer.client().into_iter().flat_map(|client| &client.commits.offset_links) {
+        for link in producer.layered().into_iter().flat_map(|client| &client.commits.offset_links) {
             if !link.is_certain && taken.contains(&&link.route) {
                 continue;
             }
@@ -96,7 +93,7 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
     let mut certain = Vec::new();
     let mut possible = Vec::new();
     for peer in peers.iter().filter(|peer| peer.role == role) {
-        let mut links = peer.document.client().into_iter().flat_map(|client| &client.commits.offset_links);
+        let mut links = peer.document.layered().into_iter().flat_map(|client| &client.commits.offset_links);
         match links.find(|link| link.route == *route) {
             Some(link) if link.is_certain => certain.push(peer.id),
             Some(_) if role == Role::Consumer || peer.document.has_transactional_id() => possible.push(peer),

@@ -9,9 +9,10 @@ use crate::{
         parallel,
         request::{files, lookup::Lookup, scope::Scope},
     },
-    input::assembly::ProjectInfo,
     input::{
-        document::{ClientKind, Document},
+        assembly::ProjectInfo,
+        client::{Client, ParsedFile},
+        document::ClientKind,
         reader,
     },
     kafka::{Role, java_trim},
@@ -44,7 +45,7 @@ pub(crate) fn brokers_with_limits(roots: &[PathBuf], lookup: &Lookup) -> Vec<Bro
         let is_compose = reader::is_compose(&source);
         let file = reader::read(source);
         let brokers = nodes_in(&file).into_iter().filter(|node| !is_only_controller(node));
-        Some(brokers.map(|broker| (is_compose, BrokerFacts::of(broker))).collect::<Vec<_>>())
+        Some(brokers.map(|broker| (is_compose, BrokerFacts::of_broker(broker))).collect::<Vec<_>>())
     });
     let (local, deployed): (Vec<_>, Vec<_>) =
         brokers.into_iter().flatten().flatten().partition(|(is_compose, _)| *is_compose);
@@ -82,14 +83,18 @@ pub(crate) fn defines_brokers(input: &files::Input, lookup: &Lookup) -> bool {
 }
 
 /// Returns the brokers and controllers that a file defines.
-fn nodes_in(file: &Document) -> Vec<&Document> {
+fn nodes_in(file: &ParsedFile) -> Vec<&Client> {
     let parts = file.parts().iter().filter(|part| part.client_kind() == Some(ClientKind::Broker));
     let parts: Vec<_> = parts.collect();
 
-    if parts.is_empty() && classify(file).roles().contains(&Role::Broker) { vec![file] } else { parts }
+    if parts.is_empty() && classify(file).roles().contains(&Role::Broker) {
+        vec![file.whole()]
+    } else {
+        parts
+    }
 }
 
 /// Whether a node is a controller and no broker. It then coordinates neither transactions nor groups.
-pub(super) fn is_only_controller(node: &Document) -> bool {
+pub(super) fn is_only_controller(node: &Client) -> bool {
     node.last("process.roles").is_some_and(|roles| roles.known_value().map(java_trim) == Some("controller"))
 }

@@ -7,17 +7,17 @@ use crate::{
     analysis::{finding::Finding, rule::DowngradeReason},
     base::{rule_id, stage::Stage},
     engine::lint::load::loaded::{LoadedFile, layered_clients},
-    input::{client::LayeredClient, document::Document},
+    input::client::{Client, LayeredClient},
 };
 
 /// Lowers a finding of `part` to an info if no profile has its settings, and one for production supplies the missing key.
-pub(crate) fn downgrade_if_production_sets_key(finding: &mut Finding, part: &Document, files: &[LoadedFile]) {
+pub(crate) fn downgrade_if_production_sets_key(finding: &mut Finding, part: &Client, files: &[LoadedFile]) {
     if finding.rule != rule_id::SERIALIZER_SETTING_MISSING {
         return;
     }
     let Some(key) = finding.keys.last() else { return };
-    let Some(client) = part.client() else { return };
-    if part.profile(None).is_some() || runs_under_a_profile(client) {
+    let Some(client) = part.layered() else { return };
+    if part.profile().is_some() || runs_under_a_profile(client) {
         return;
     }
 
@@ -28,7 +28,7 @@ pub(crate) fn downgrade_if_production_sets_key(finding: &mut Finding, part: &Doc
         }
 
         let other_part = id.document(files);
-        let mut profiles = other_part.profile(None).into_iter().flat_map(|names| names.split(','));
+        let mut profiles = other_part.profile().into_iter().flat_map(|names| names.split(','));
         if let Some(profile) = profiles.find(|name| Stage::of_any_word(name) == Stage::Production)
             && other_part.entries().any(|entry| entry.key.ends_with(key.as_str()))
         {

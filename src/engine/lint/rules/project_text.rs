@@ -11,8 +11,7 @@ use crate::{
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
-        client::LayeredClient,
-        document::Document,
+        client::{Client, LayeredClient},
         evidence::{
             access::KeyConstant,
             lookups::{FileUses, KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, supplies_login},
@@ -26,7 +25,7 @@ use crate::{
 pub(crate) fn stands_despite_lookups(
     finding: &mut Finding,
     file: &LoadedFile,
-    client: &Document,
+    client: &Client,
     files: &Files,
 ) -> bool {
     let Some(span) = finding.span else { return true };
@@ -92,8 +91,8 @@ fn find_key_use_in_module(directory: &Path, key: &str, files: &Files) -> Option<
 }
 
 /// Whether every line of `source` is known to reach a client.
-fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -> bool {
-    let in_code = client.client().filter(|layered| layered.code.call.is_some());
+fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Client) -> bool {
+    let in_code = client.layered().filter(|layered| layered.code.call.is_some());
     let mut loaded = in_code.into_iter().flat_map(LayeredClient::whole_files);
     file.is_declared
         || file.task.applied.complete

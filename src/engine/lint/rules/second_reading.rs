@@ -16,29 +16,29 @@ use crate::{
     },
     input::{
         client::{
-            BranchVariation, ClientLayer, EvidenceLevel, Inference, LayerOrigin, LayerValue, LayeredClient,
-            Override, UnreadSource, attach, split_own_name,
+            Bases, BranchVariation, Client, ClientEntry, ClientLayer, EvidenceLevel, Inference, LayerOrigin,
+            LayerValue, LayeredClient, Override, ParsedFile, UnreadSource, attach, split_own_name,
         },
-        document::{Bases, Document, Entry, Syntax},
+        document::Syntax,
         evidence::Weakening,
         reader,
     },
 };
 
 /// Runs the rules on a file that has one part.
-pub(super) type Check<'a> = &'a dyn Fn(&Document) -> Vec<Finding>;
+pub(super) type Check<'a> = &'a dyn Fn(&ParsedFile) -> Vec<Finding>;
 
 /// Corrects the `findings` of a file by its second readings.
-pub(super) fn apply(findings: &mut Vec<Finding>, file: &Document, check: Check<'_>) {
+pub(super) fn apply(findings: &mut Vec<Finding>, file: &ParsedFile, check: Check<'_>) {
     add_weak_defaults(findings, file, check);
-    if let Some(bases) = file.bases() {
+    if let Some(bases) = file.whole().bases() {
         let mut together = check(&bases.stacked);
         add_weak_defaults(&mut together, &bases.stacked, check);
         compare_with_bases(findings, bases, together);
     }
 
     for (index, part) in file.parts().iter().enumerate() {
-        let Some(client) = part.client() else { continue };
+        let Some(client) = part.layered() else { continue };
         // Other files may be for other environments, so each is read alone.
         let literals = client.overrides.iter().filter(|line| line.weak_literal.is_some());
         let by_file = group_by_key(literals.map(|line| (line.at.source.name(), line)));
@@ -47,8 +47,8 @@ pub(super) fn apply(findings: &mut Vec<Finding>, file: &Document, check: Check<'
     }
 }
 
-fn add_weak_defaults(findings: &mut Vec<Finding>, file: &Document, check: Check<'_>) {
-    for (index, part) in file.parts_or_self().iter().enumerate() {
+fn add_weak_defaults(findings: &mut Vec<Finding>, file: &ParsedFile, check: Check<'_>) {
+    for (index, part) in file.clients().iter().enumerate() {
         add_new(findings, index, with_defaults(part, file, check));
     }
 }
@@ -109,7 +109,8 @@ fn compare_with_bases(findings: &mut Vec<Finding>, bases: &Bases, mut together: 
         let lines = finding.keys.iter().filter_map(|key| bases.client().last(key));
         let (inherited, own): (Vec<_>, Vec<_>) = lines.partition(|entry| bases.is_inherited(*entry));
         // A value that is right by itself, such as `acks=all`, is the least likely cause.
-        let is_weak = |entry: &&Entry<'_>| Weakening::of(entry.key, entry.marked_value().trim()).is_some();
+        let is_weak =
+            |entry: &&ClientEntry<'_>| Weakening::of(entry.key, entry.marked_value().trim()).is_some();
         let Some(cause) = own.iter().find(is_weak).or(own.first()) else { continue };
 
         let mut finding = infer_at(finding, cause.span(), Inference::UndeclaredBases);
@@ -118,8 +119,9 @@ fn compare_with_bases(findings: &mut Vec<Finding>, bases: &Bases, mut together: 
     }
 }
 
-fn describe_assumed_lines(inherited: &[Entry<'_>], bases: &Bases) -> String {
-    let describe = |line: &Entry<'_>| format!("{} from {}:{}", line.key, line.source().name(), line.line);
+fn describe_assumed_lines(inherited: &[ClientEntry<'_>], bases: &Bases) -> String {
+    let describe =
+        |line: &ClientEntry<'_>| format!("{} from {}:{}", line.key, line.source().name(), line.line);
     let mut assumed: Vec<String> = inherited.iter().map(describe).collect();
     if assumed.is_empty() {
         assumed.extend(bases.files.iter().map(|base| base.name().to_owned()));
@@ -128,27 +130,32 @@ fn describe_assumed_lines(inherited: &[Entry<'_>], bases: &Bases) -> String {
 }
 
 /// Returns the mistakes of a plain client if its placeholders take their weak defaults, as in `${ACKS:1}`.
-fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Finding> {
+fn with_defaults(part: &Client, file: &ParsedFile, check: Check<'_>) -> Vec<Finding> {
     if file.syntax() != Syntax::Properties || !part.is_whole_file() {
         return Vec::new();
     }
-    let weak: Vec<_> = part.entries().filter_map(|entry| Some((entry, weak_default(entry)?))).collect();
+    let weak: Vec<_> = part
+        .entries()
+        .filter_map(|entry| Some((entry, weak_default(entry.key, entry.marked_value())?)))
+        .collect();
     if weak.is_empty() {
         return Vec::new();
     }
 
-    let mut client =
-        part.client().cloned().unwrap_or_else(|| LayeredClient::of_files(file, vec![ClientLayer::of(file)]));
+    let mut client = part
+        .layered()
+        .cloned()
+        .unwrap_or_else(|| LayeredClient::of_files(file.document(), vec![ClientLayer::of(file.document())]));
     for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
         if let LayerOrigin::File(at) = &setting.origin
-            && let Some(default) = weak_default(at.entry())
+            && let Some(default) = weak_default(at.entry().key, at.entry().marked_value())
         {
             setting.value = LayerValue::Known(default);
             setting.variation = Some(BranchVariation::Fallback);
         }
     }
 
-    let second = attach(file.shared_copy().copy(), vec![client]);
+    let second = attach(file.with_parts(Vec::new()), vec![client]);
     let mut findings = check(&second);
     findings.retain_mut(|finding| {
         finding.fix = None;
@@ -160,13 +167,10 @@ fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Find
 }
 
 /// Returns the default of a value that is one placeholder, if it takes a guarantee away.
-fn weak_default(entry: Entry<'_>) -> Option<String> {
-    let placeholder = entry.marked_value().trim().strip_prefix("${")?.strip_suffix('}')?;
+fn weak_default(name: &str, value: &str) -> Option<String> {
+    let placeholder = value.trim().strip_prefix("${")?.strip_suffix('}')?;
     let (_, default) = placeholder.split_once(':')?;
-    Weakening::of(
-        split_own_name(entry.key).map_or(entry.key, |(_, key)| key.name()),
-        entry.marked_value().trim(),
-    )?;
+    Weakening::of(split_own_name(name).map_or(name, |(_, key)| key.name()), value.trim())?;
     Some(default.strip_prefix('-').unwrap_or(default).to_owned())
 }
 
@@ -174,7 +178,7 @@ fn weak_default(entry: Entry<'_>) -> Option<String> {
 fn with_overrides(
     lines: &[&Override],
     client: &LayeredClient,
-    file: &Document,
+    file: &ParsedFile,
     check: Check<'_>,
 ) -> Vec<Finding> {
     let source = &lines[0].at.source;
@@ -193,10 +197,10 @@ fn with_overrides(
     let literals = reader::read(Source::new("<override>.properties", assignments.join("\n").into_bytes()));
     let mut client = client.clone();
     client.layers.retain(stays);
-    client.layers.push(ClientLayer::new(ClientLayer::of(&literals).settings));
+    client.layers.push(ClientLayer::new(ClientLayer::of(literals.document()).settings));
     client.overrides.clear();
 
-    let second = attach(file.shared_copy().copy(), vec![client]);
+    let second = attach(file.with_parts(Vec::new()), vec![client]);
     let span_of_override = |span: Span| {
         let (found_in, local) = second.locate(span);
         if found_in.name() != literals.source().name() {
@@ -219,7 +223,7 @@ fn with_overrides(
 }
 
 /// Converts the spans of a finding from those of the document `from` to those of `to`, which has the same files.
-fn move_spans(finding: &mut Finding, from: &Document, to: &Document) {
+fn move_spans(finding: &mut Finding, from: &ParsedFile, to: &ParsedFile) {
     for span in finding.span.iter_mut().chain(finding.related.iter_mut().map(|related| &mut related.span)) {
         let (source, local) = from.locate(*span);
         *span = to.source_map().and_then(|map| map.global_span(source, local)).unwrap_or(local);

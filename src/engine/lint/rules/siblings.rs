@@ -26,10 +26,7 @@ use crate::{
         },
         request::file_request::FileRequest,
     },
-    input::{
-        document::{ClientKind, Document},
-        reader,
-    },
+    input::{client::Client, document::ClientKind, reader},
     kafka::{BrokerSetting, Role, java_trim, key},
 };
 
@@ -91,7 +88,7 @@ impl<'a> Siblings<'a> {
         pairs
     }
 
-    fn brokers(&self) -> Vec<(ClientId, &'a Document)> {
+    fn brokers(&self) -> Vec<(ClientId, &'a Client)> {
         let parts = self.members.iter().flat_map(|&member| {
             member
                 .file
@@ -100,7 +97,7 @@ impl<'a> Siblings<'a> {
                 .enumerate()
                 .map(move |(part, document)| (member.with_part(part), document))
         });
-        let is_broker = |(member, document): &(Member<'_>, &Document)| {
+        let is_broker = |(member, document): &(Member<'_>, &Client)| {
             let is_plain_broker = || member.role() == Some(Role::Broker) && !is_only_controller(document);
             document.client_kind() == Some(ClientKind::Broker) || is_plain_broker()
         };
@@ -277,7 +274,7 @@ fn mask_role(name: &str) -> Option<String> {
 }
 
 /// Returns the addresses that a broker advertises, omitting those without a specific host.
-fn advertised_addresses(broker: &Document) -> Vec<&str> {
+fn advertised_addresses(broker: &Client) -> Vec<&str> {
     // A container's `listeners` are only reachable inside its network.
     let listeners = broker
         .last("advertised.listeners")

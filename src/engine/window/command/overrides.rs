@@ -11,7 +11,7 @@ use crate::{
         lint::Listing,
         window::{Participant, ParticipantKey, Query, SizingError},
     },
-    input::{client::Override, document::Document},
+    input::client::{Client, Override},
     kafka::key,
     txn_window::{inputs::InputName, note::Note},
     workspace::git::display_path,
@@ -65,8 +65,8 @@ impl Sizing {
             let listed = listing.producers.reading(&path).filter(|client| client.path == path);
 
             for client in listed.filter(|client| client.document().label() == label) {
-                let consumers = client.consumers.iter().map(|(_, document)| &**document);
-                let clients = [client.document()].into_iter().chain(consumers).filter_map(Document::client);
+                let consumers = client.consumers.iter().map(|(_, document)| document);
+                let clients = [client.document()].into_iter().chain(consumers).filter_map(Client::layered);
                 overrides
                     .entry(owner.key())
                     .or_default()

@@ -15,7 +15,7 @@ use crate::{
             LocatedPipeline, Participant, Query, SizingError, covered_clients, has_referrers, stable_id,
         },
     },
-    input::document::Document,
+    input::client::{Client, ParsedFile},
     kafka::Role,
     model::classify::{classify, classify_as},
     workspace::{git::display_path, project::FILE_NAME},
@@ -31,7 +31,7 @@ pub(super) struct WindowFiles<'a> {
     /// The source files whose window would also cover a writer that only refers to them.
     with_referrers: HashSet<PathBuf>,
     /// The documents whose clients would take their role from a pipeline that names the file.
-    by_role_file: HashMap<PathBuf, Vec<Arc<Document>>>,
+    by_role_file: HashMap<PathBuf, Vec<Arc<ParsedFile>>>,
 }
 
 impl<'a> WindowFiles<'a> {
@@ -102,7 +102,7 @@ impl<'a> WindowFiles<'a> {
 
         for (task, document) in loaded {
             // A declared client is loaded under the file of its environment, but takes the role of its base file.
-            let declared = document.parts_or_self().iter().filter_map(Document::declared);
+            let declared = document.clients().iter().filter_map(Client::declared);
             let layers = declared.flat_map(|client| &client.files).map(|layer| layer.file.name());
             for name in sorted_unique(layers.chain([&*task.input.shown])) {
                 self.by_role_file.entry(sizing.absolute(name)).or_default().push(Arc::clone(&document));
@@ -171,8 +171,8 @@ impl<'a> WindowFiles<'a> {
             return false;
         }
 
-        let is_inferred = |part: &Document| part.client().is_some_and(|client| client.inference.is_some());
-        let changes = |document: &Document| {
+        let is_inferred = |part: &Client| part.layered().is_some_and(|client| client.inference.is_some());
+        let changes = |document: &ParsedFile| {
             let detected = classify(document);
             detected.roles() != classify_as(document, writer.role, "").roles()
                 || detected.is_prefixed

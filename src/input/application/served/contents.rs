@@ -13,10 +13,10 @@ use crate::{
             mixed_files::{FileUse, Loading},
         },
         assembly::Files,
+        client::Host,
         config_source::{
             ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_bootstrap_file, is_yaml,
         },
-        document::Host,
     },
     kafka::KeyId,
 };
@@ -32,7 +32,7 @@ pub(super) fn has_served_name(path: &Path) -> bool {
 /// Loads a file, unless it is a manifest, a plain client's file or a file of another framework.
 pub(super) fn load(path: &Path, files: &Files) -> Option<Arc<ConfigFile>> {
     load_with_client_keys(path, files)
-        .filter(|file| FileUse::of(&file.document, Loading::Seen(&|_| false)) != FileUse::PlainClient)
+        .filter(|file| FileUse::of(&file.as_client(), Loading::Seen(&|_| false)) != FileUse::PlainClient)
 }
 
 /// Loads a file, unless it is a manifest or a file of another framework.

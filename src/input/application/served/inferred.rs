@@ -100,7 +100,7 @@ pub(super) fn repository(directory: &Path, files: &Files) -> Option<Arc<ConfigRe
 /// Whether a file is a reason to guess that its directory is served. A line of Spring in a plain client's file is none.
 fn suggests_config_server(path: &Path, files: &Files) -> bool {
     contents::is_spring_file(path, files)
-        && contents::load(path, files).is_some_and(|file| !has_only_bare_address(&file.document))
+        && contents::load(path, files).is_some_and(|file| !has_only_bare_address(&file.as_client()))
 }
 
 /// Whether a directory such as `shared`, in or near `directory`, has an `application` file with a delivery setting.

@@ -106,7 +106,7 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
     let load = |path: PathBuf| contents::load_with_client_keys(&path, files).map(|file| (path, file));
     let is_served = |file: &ConfigFile, placeholders: &BTreeSet<String>| {
         let is_read = |key: &str| placeholders.contains(key);
-        match FileUse::of(&file.document, Loading::Seen(&is_read)) {
+        match FileUse::of(&file.as_client(), Loading::Seen(&is_read)) {
             FileUse::Framework | FileUse::MaybeBoth => true,
             FileUse::Both => is_named,
             FileUse::PlainClient => false,

@@ -4,14 +4,16 @@ use std::collections::BTreeSet;
 
 use super::{beans::FrameworkUsage, libraries::client_kind_of};
 use crate::{
-    base::rule_id,
-    base::version::Version,
-    input::client::{
-        ClientLayer, Correction, LayerSetting, LayerValue, LayeredClient, Problem, Receiver, SettingLocation,
+    base::{rule_id, version::Version},
+    input::{
+        client::{
+            ClientLayer, Correction, Host, LayerSetting, LayerValue, LayeredClient, Problem, Receiver,
+            SettingLocation,
+        },
+        code::keys::is_delivery_key,
+        document::ClientKind,
+        spring::{ACK_MODE, is_transaction_prefix},
     },
-    input::code::keys::is_delivery_key,
-    input::document::{ClientKind, Host},
-    input::spring::{ACK_MODE, is_transaction_prefix},
     kafka::{self, KeyId, Role},
 };
 

@@ -244,7 +244,8 @@ fn assemble_module(
     assembly.gaps.extend(file_level_gaps(module, scanned));
     assembly.gaps.sort_by(|a, b| (a.0.name(), &a.1).cmp(&(b.0.name(), &b.1)));
     assembly.gaps.dedup_by(|a, b| (a.0.name(), a.1.span, a.1.kind) == (b.0.name(), b.1.span, b.1.kind));
-    assembly.claimed = documents.into_documents();
+    assembly.claimed =
+        documents.into_documents().into_iter().map(|document| Arc::new(document.into())).collect();
     assembly
 }
 

@@ -6,8 +6,8 @@ use super::wiring::Wiring;
 use crate::{
     input::{
         assembly::Files,
-        client::{Caveat, CaveatEffect, LayeredClient},
-        document::{ClientKind, Gap, GapKind, Host},
+        client::{Caveat, CaveatEffect, Host, LayeredClient},
+        document::{ClientKind, Gap, GapKind},
         layout::{Dependencies, Dependency, MAIN_RESOURCES, applications_of, module_of},
     },
     kafka::DeliveryGuarantee,

@@ -1,11 +1,7 @@
 //! Represents source files as documents, with one entry for each write and construction, so that fixes can
 //! edit them.
 
-use std::{
-    collections::BTreeMap,
-    ops::Range,
-    sync::{Arc, OnceLock},
-};
+use std::{collections::BTreeMap, ops::Range, sync::OnceLock};
 
 use crate::{
     base::source::{Source, Span},
@@ -23,7 +19,7 @@ use crate::{
 };
 
 /// The documents for the source files that contribute to a client, by file name.
-pub(super) struct CodeDocuments(BTreeMap<String, (Arc<Document>, Vec<CodeEntry>)>);
+pub(super) struct CodeDocuments(BTreeMap<String, (Document, Vec<CodeEntry>)>);
 
 /// The data for one document entry, ordered by position in the file. A construction has an empty key, and is
 /// included so that suppression comments can attach to it.
@@ -86,7 +82,7 @@ impl CodeDocuments {
         let documents = files.into_iter().filter_map(|(name, (source, mut rows))| {
             rows.sort_unstable();
             rows.dedup();
-            Some((name.to_owned(), (Arc::new(build_document(module, source, &rows)?), rows)))
+            Some((name.to_owned(), (build_document(module, source, &rows)?, rows)))
         });
         Self(documents.collect())
     }
@@ -96,7 +92,7 @@ impl CodeDocuments {
         Some(document.entry(rows.binary_search(&write.into()).ok()?))
     }
 
-    pub(super) fn into_documents(self) -> Vec<Arc<Document>> {
+    pub(super) fn into_documents(self) -> Vec<Document> {
         self.0.into_values().map(|(document, _)| document).collect()
     }
 }
@@ -154,7 +150,7 @@ impl Grammar for CodeGrammar {
 
     fn with_key(&self, entry: Entry<'_>, key: &str) -> Option<Change> {
         // Every key accepts a string, but the new key may not accept this number or boolean.
-        let is_string = entry.document().source().text(entry.value_span).starts_with(['"', '\'']);
+        let is_string = entry.source().text(entry.value_span).starts_with(['"', '\'']);
         let change = replace_literal(entry, entry.key_span, key)?;
         (is_string || accepts_unquoted_literal(key, entry)).then_some(change)
     }
@@ -192,7 +188,7 @@ impl Grammar for CodeGrammar {
 }
 
 fn accepts_unquoted_literal(key: &str, entry: Entry<'_>) -> bool {
-    let raw = entry.document().source().text(entry.value_span);
+    let raw = entry.source().text(entry.value_span);
     let accepts = |kind| match kind {
         Type::Int | Type::Long => raw.parse::<i32>().is_ok(),
         Type::Boolean => raw.to_lowercase().parse::<bool>().is_ok(),
@@ -207,7 +203,7 @@ fn accepts_unquoted_literal(key: &str, entry: Entry<'_>) -> bool {
 }
 
 fn is_jvm(entry: Entry<'_>) -> bool {
-    front_end(entry.document().source().file_name()).is_none_or(|language| language.dialect.is_jvm)
+    front_end(entry.source().file_name()).is_none_or(|language| language.dialect.is_jvm)
 }
 
 /// Formats `value` as a Python boolean or number for a keyword argument of kafka-python or aiokafka, which do
@@ -226,7 +222,7 @@ fn keyword_literal(entry: Entry<'_>, value: &str) -> Option<String> {
 /// Returns the edit that replaces the literal at `span` with `value`, if that can be expressed as the same
 /// type.
 fn replace_literal(entry: Entry<'_>, span: Span, value: &str) -> Option<Change> {
-    let old = entry.document().source().text(span);
+    let old = entry.source().text(span);
     let text = match (old.chars().next()?, &*old, value) {
         (quote @ ('"' | '\''), ..) if !value.contains(|c: char| c.is_control() || c == '$') => {
             format!("{quote}{}{quote}", value.replace('\\', "\\\\").replace(quote, &format!("\\{quote}")))

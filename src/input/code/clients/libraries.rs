@@ -2,19 +2,20 @@
 
 use super::connectors;
 use crate::{
-    base::source::Source,
-    base::version::Family,
-    input::application::versions_for,
-    input::client::{ClientLayer, FrameworkCommits, LayerSetting, LayerValue, LayeredClient},
-    input::code::{
-        jvm::{KAFKA, REACTOR, SPRING, UNKNOWN_LIBRARY},
-        module::Module,
-        python_markers::renamed_exports,
-        site::CodeClient,
-        target::{ClientTarget, ImpliedSettings},
+    base::{source::Source, version::Family},
+    input::{
+        application::versions_for,
+        client::{ClientLayer, FrameworkCommits, Host, LayerSetting, LayerValue, LayeredClient},
+        code::{
+            jvm::{KAFKA, REACTOR, SPRING, UNKNOWN_LIBRARY},
+            module::Module,
+            python_markers::renamed_exports,
+            site::CodeClient,
+            target::{ClientTarget, ImpliedSettings},
+        },
+        document::{ClientKind, Gap},
+        spring::releases_without_auto_commit,
     },
-    input::document::{ClientKind, Gap, Host},
-    input::spring::releases_without_auto_commit,
     kafka::Role,
 };
 

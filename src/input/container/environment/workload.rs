@@ -3,15 +3,15 @@
 use std::collections::HashMap;
 
 use super::spec::ContainerSpec;
-use crate::{
-    input::client::{UnreadSource, Workload},
-    input::container::{
+use crate::input::{
+    client::{Host, UnreadSource, Workload},
+    container::{
         ModuleLink, Neighbours, Node, Part,
         env_var::{ContainerEnv, EnvLayer, EnvVar},
         mounts::mounted_files,
         resources::{ResourceRef, containers, pod_items, pod_specs},
     },
-    input::document::{Host, UNKNOWN},
+    document::UNKNOWN,
 };
 
 /// The length limit for an expanded value. Once it is exceeded, further `$(NAME)` references are treated as

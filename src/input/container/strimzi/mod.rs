@@ -14,9 +14,14 @@ use self::reserved::{
 pub(super) use self::worker::IDENTITY_FIELDS;
 use super::{Node, Part};
 use crate::{
-    base::source::Span,
-    base::version::{Version, VersionSet, releases},
-    input::document::{ClientKind, DeclaredReleases, FrameworkSetting, Host, SyntaxKind},
+    base::{
+        source::Span,
+        version::{Version, VersionSet, releases},
+    },
+    input::{
+        client::Host,
+        document::{ClientKind, DeclaredReleases, FrameworkSetting, SyntaxKind},
+    },
 };
 
 /// The reason why a connector may have settings from a worker that was not identified.

@@ -9,7 +9,7 @@ use crate::{
 
 /// Returns the edits that fix a syntax problem in an entry, or none if the intent is unclear.
 pub(crate) fn fix_problem(entry: Entry<'_>, problem: &SyntaxProblem) -> Vec<Change> {
-    let source = entry.document().source();
+    let source = entry.source();
     let span = problem.span;
 
     match &problem.kind {
@@ -39,7 +39,7 @@ fn deletion(span: Span) -> Change {
 
 /// Removes the quotes of a key, and those of its value if it has any.
 fn unquote_key_and_value(entry: Entry<'_>, key: Span) -> Vec<Change> {
-    let source = entry.document().source();
+    let source = entry.source();
     let mut changes = remove_quotes(source, key);
 
     let value = values::trimmed_range(entry.marked_value());
@@ -58,7 +58,7 @@ fn remove_quotes(source: &Source, span: Span) -> Vec<Change> {
 
 /// Moves an inline comment to a line of its own above the entry. A leading `//` becomes `#`.
 fn move_comment_above(entry: Entry<'_>, span: Span) -> Vec<Change> {
-    let source = entry.document().source();
+    let source = entry.source();
     let comment = source.text(span);
     let comment = &comment[values::trimmed_range(&comment)];
     let comment = comment.strip_prefix("//").map_or_else(|| comment.to_owned(), |rest| format!("#{rest}"));

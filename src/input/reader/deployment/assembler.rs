@@ -18,18 +18,21 @@ use super::{
     project_tree::has_modules,
 };
 use crate::{
-    base::sort::{group_by_key, sorted_unique},
-    base::source::Source,
-    input::application::{self, bind_applications},
-    input::assembly::{Assembler, Assembly, Files},
-    input::client::{ClientLayer, LayeredClient},
-    input::container::{Deployment, EnvVar, report_shared_ids},
-    input::document::{ClientKind, Document},
-    input::env,
-    input::hocon,
-    input::layout::{FileType, is_candidate},
-    input::overlays::is_patch,
-    input::yaml,
+    base::{
+        sort::{group_by_key, sorted_unique},
+        source::Source,
+    },
+    input::{
+        application::{self, bind_applications},
+        assembly::{Assembler, Assembly, Files},
+        client::{ClientLayer, LayeredClient, ParsedFile},
+        container::{Deployment, EnvVar, report_shared_ids},
+        document::ClientKind,
+        env, hocon,
+        layout::{FileType, is_candidate},
+        overlays::is_patch,
+        yaml,
+    },
 };
 
 /// Substrings that indicate Kafka settings in YAML. A file with none of these and none of
@@ -90,7 +93,10 @@ impl Assembler for Deployments {
             } else {
                 Vec::new()
             },
-            claimed: env_file_documents(&deployment.env_files).chain([document]).map(Arc::new).collect(),
+            claimed: env_file_documents(&deployment.env_files)
+                .chain([document.into()])
+                .map(Arc::new)
+                .collect(),
             ..Assembly::default()
         }
     }
@@ -201,7 +207,7 @@ fn with_related_compose_files(roots: Vec<PathBuf>, files: &Files) -> Vec<PathBuf
 }
 
 /// Returns one document for each environment file, even if several containers load it.
-fn env_file_documents(loads: &[(Source, Vec<EnvVar>)]) -> impl Iterator<Item = Document> {
+fn env_file_documents(loads: &[(Source, Vec<EnvVar>)]) -> impl Iterator<Item = ParsedFile> {
     let by_name = group_by_key(loads.iter().map(|load| (load.0.name(), load)));
     by_name.into_iter().map(|(_, loads)| {
         let variables: Vec<EnvVar> = loads.iter().flat_map(|(_, variables)| variables).cloned().collect();

@@ -12,13 +12,13 @@ use super::{
     parse::deployment,
 };
 use crate::{
-    base::source::Source,
-    base::version::Version,
-    base::vfs::FileKind,
-    input::assembly::{Assembler, Assembly, Files, WorkerLink},
-    input::client::FileSpan,
-    input::document::{ClientKind, Document, Syntax},
-    input::layout::{FileType, Walk, is_candidate, is_hidden},
+    base::{source::Source, version::Version, vfs::FileKind},
+    input::{
+        assembly::{Assembler, Assembly, Files, WorkerLink},
+        client::{Client, FileSpan},
+        document::{ClientKind, Syntax},
+        layout::{FileType, Walk, is_candidate, is_hidden},
+    },
 };
 
 const CONNECTOR_MARKERS: &[&str] =
@@ -87,8 +87,8 @@ struct ConnectMember {
 }
 
 impl ConnectMember {
-    fn of(part: &Document, cluster: Option<(String, String)>) -> Option<Self> {
-        if part.client().is_some_and(|client| client.is_unused) {
+    fn of(part: &Client, cluster: Option<(String, String)>) -> Option<Self> {
+        if part.layered().is_some_and(|client| client.is_unused) {
             return None;
         }
 
@@ -180,12 +180,12 @@ fn members_in_directory(directory: &Path, markers: &[&str], files: &Files) -> Ve
 fn members_in_file(path: &Path, files: &Files) -> Arc<Vec<ConnectMember>> {
     files.cached(path, || {
         if let Some(deployment) = &*deployment(path, files) {
-            let document = deployment.to_document();
+            let document = deployment.to_file();
             let parts = document.parts().iter().zip(&deployment.clusters);
             return parts.filter_map(|(part, cluster)| ConnectMember::of(part, cluster.clone())).collect();
         }
-        let Ok(document) = files.document(path) else { return Vec::new() };
-        document.parts_or_self().iter().filter_map(|part| ConnectMember::of(part, None)).collect()
+        let Ok(document) = files.parsed(path) else { return Vec::new() };
+        document.clients().iter().filter_map(|part| ConnectMember::of(part, None)).collect()
     })
 }
 

@@ -112,10 +112,10 @@ fn upgraded_client_json<'a>(
         java: client.java.as_ref().map(requirement_json),
         client_name: client_ref.inner.map(|inner| inner.qualified_name()),
         client_of: client_ref.inner.map(|inner| inner.of.to_owned()),
-        name: client_ref.document.client().and_then(|client| client.name.as_deref()),
+        name: client_ref.document.layered().and_then(|client| client.name.as_deref()),
         service: &client_ref.document.identity().service,
         id: client_ref.id(),
-        profile: client_ref.document.profile(None),
+        profile: client_ref.document.profile(),
         open: client.changes.open_reasons(),
         steps,
         wanted: client.granted.iter().map(wanted_guarantee_json).collect(),
@@ -130,8 +130,12 @@ fn compared_client_json<'a>(
     secrets: &mut SecretsCache<'a>,
 ) -> FileJson<'a> {
     let [left, right] = [&client.given[0], &client.given[1]];
-    let changes =
-        changes_json(SideLabels::LeftRight, [left, right], &client.changes, &Secrets::of(right.document));
+    let changes = changes_json(
+        SideLabels::LeftRight,
+        [left, right],
+        &client.changes,
+        &Secrets::of_client(right.document),
+    );
 
     FileJson {
         path: right.document.source().name(),
@@ -146,10 +150,10 @@ fn compared_client_json<'a>(
         java: None,
         client_name: right.inner.map(|inner| inner.qualified_name()),
         client_of: right.inner.map(|inner| inner.of.to_owned()),
-        name: right.document.client().and_then(|client| client.name.as_deref()),
+        name: right.document.layered().and_then(|client| client.name.as_deref()),
         service: &right.document.identity().service,
         id: right.id(),
-        profile: right.document.profile(None),
+        profile: right.document.profile(),
         open: client.changes.open_reasons(),
         steps: Vec::new(),
         wanted: Vec::new(),

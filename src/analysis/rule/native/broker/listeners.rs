@@ -14,7 +14,7 @@ use crate::{
         },
     },
     base::version::{VersionSet, releases},
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::java_trim,
 };
 
@@ -39,7 +39,7 @@ impl Listener<'_> {
     }
 }
 
-fn parse_listeners(entry: Entry<'_>) -> impl Iterator<Item = Listener<'_>> {
+fn parse_listeners(entry: ClientEntry<'_>) -> impl Iterator<Item = Listener<'_>> {
     split_list(entry.marked_value()).filter_map(|text| {
         let (name, address) = text.split_once("://")?;
         let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
@@ -49,9 +49,9 @@ fn parse_listeners(entry: Entry<'_>) -> impl Iterator<Item = Listener<'_>> {
 
 /// Finds the first listener in `entry` that satisfies `test`, and returns it together with the entry.
 fn find_listener<'a>(
-    entry: Option<Entry<'a>>,
+    entry: Option<ClientEntry<'a>>,
     test: impl FnMut(&Listener<'a>) -> bool,
-) -> Option<(Entry<'a>, Listener<'a>)> {
+) -> Option<(ClientEntry<'a>, Listener<'a>)> {
     Some((entry?, parse_listeners(entry?).find(test)?))
 }
 
@@ -59,7 +59,7 @@ fn report_listener(
     cx: &mut FileContext<'_>,
     releases: VersionSet,
     variant: Variant,
-    rejected: Option<(Entry<'_>, Listener<'_>)>,
+    rejected: Option<(ClientEntry<'_>, Listener<'_>)>,
 ) {
     if let Some((entry, listener)) = rejected {
         cx.report_at(FileRule::ListenerRefused, entry)
@@ -98,7 +98,7 @@ pub(in crate::analysis::rule) fn check_listeners(cx: &mut FileContext<'_>) {
 
 /// Finds the first listener that is missing from `listener.security.protocol.map`. This can be the root cause
 /// of other listener problems.
-fn find_unmapped_listener<'a>(file: &RuleInput<'a>) -> Option<(Entry<'a>, Listener<'a>)> {
+fn find_unmapped_listener<'a>(file: &RuleInput<'a>) -> Option<(ClientEntry<'a>, Listener<'a>)> {
     let map = file.known_non_blank("listener.security.protocol.map")?;
     let mapped = || map.marked_value().split(',').filter_map(|pair| pair.split(':').next());
     [LISTENERS, ADVERTISED].into_iter().find_map(|key| {
@@ -108,7 +108,9 @@ fn find_unmapped_listener<'a>(file: &RuleInput<'a>) -> Option<(Entry<'a>, Listen
 
 /// Finds the first listener that uses the same port as an earlier one. An IPv4 and an IPv6 address may share a port
 /// on 3.7.2, but not on 3.3.2. This rule accepts that pair for all releases.
-fn find_listener_on_taken_port(listeners: Option<Entry<'_>>) -> Option<(Entry<'_>, Listener<'_>)> {
+fn find_listener_on_taken_port(
+    listeners: Option<ClientEntry<'_>>,
+) -> Option<(ClientEntry<'_>, Listener<'_>)> {
     let mut hosts_by_port = HashMap::<u16, Vec<&str>>::new();
     find_listener(listeners, |candidate| {
         // Port 0 stands for any free port.
@@ -126,8 +128,8 @@ fn find_listener_on_taken_port(listeners: Option<Entry<'_>>) -> Option<(Entry<'_
 /// Checks that controllers have a controller listener, and that other nodes do not.
 fn check_controller_listeners(
     cx: &mut FileContext<'_>,
-    listeners: Option<Entry<'_>>,
-    advertised: Option<Entry<'_>>,
+    listeners: Option<ClientEntry<'_>>,
+    advertised: Option<ClientEntry<'_>>,
 ) {
     let Some(names) = cx.file.known_non_blank("controller.listener.names") else { return };
     let Some(roles) = cx.file.known_non_blank("process.roles") else { return };
@@ -154,7 +156,7 @@ fn check_controller_listeners(
 }
 
 /// Checks that brokers connect to each other through a listener that they advertise.
-fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) {
+fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: ClientEntry<'_>) {
     let file = cx.file;
     let document = cx.file.document;
     let keys = ["inter.broker.listener.name", "security.inter.broker.protocol"];
@@ -174,7 +176,7 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) 
         file.value_or("process.roles", "").is_some_and(|roles| roles.is_empty() || roles.contains("broker"));
     let is_complete =
         document.container().is_none_or(|container| container.is_whole) && !document.has_external_settings();
-    let name = named.or(protocol).map_or("PLAINTEXT", Entry::trimmed_marked_value);
+    let name = named.or(protocol).map_or("PLAINTEXT", ClientEntry::trimmed_marked_value);
     if is_broker
         && (named.is_some() || is_complete)
         && !parse_listeners(advertised).any(|candidate| candidate.is_named(name))

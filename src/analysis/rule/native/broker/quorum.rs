@@ -6,7 +6,7 @@ use crate::{
         file_context::FileContext,
         text::split_list,
     },
-    input::document::Entry,
+    input::client::ClientEntry,
 };
 
 const VOTERS: &str = "controller.quorum.voters";
@@ -37,6 +37,6 @@ pub(in crate::analysis::rule) fn check_voters(cx: &mut FileContext<'_>) {
 }
 
 /// Whether `process.roles` makes a node a controller.
-pub(super) fn is_controller(roles: Entry<'_>) -> bool {
+pub(super) fn is_controller(roles: ClientEntry<'_>) -> bool {
     split_list(roles.marked_value()).any(|role| role == "controller")
 }

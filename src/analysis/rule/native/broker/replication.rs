@@ -11,9 +11,11 @@ use crate::{
             input::RuleInput,
         },
     },
-    base::text::join_and,
-    base::version::{Version, VersionSet, release},
-    input::document::Host,
+    base::{
+        text::join_and,
+        version::{Version, VersionSet, release},
+    },
+    input::client::Host,
     kafka::Role,
 };
 

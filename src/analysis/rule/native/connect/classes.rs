@@ -6,9 +6,11 @@ use crate::{
         file_context::FileContext,
         nearest,
     },
-    base::text::simple_name,
-    base::version::{VersionSet, releases},
-    input::document::Entry,
+    base::{
+        text::simple_name,
+        version::{VersionSet, releases},
+    },
+    input::client::ClientEntry,
     kafka::{Class, ClassKind, ClientType, Role, prefix::PrefixKind},
     model::framework::connect_classes,
 };
@@ -37,7 +39,7 @@ type Availability = (VersionSet, VersionSet, Option<String>);
 
 /// Looks up a converter, transformation or predicate class. An unknown class that resembles no built-in one
 /// is skipped, since it may be user-defined.
-fn find_plugin(entry: Entry<'_>) -> Option<Availability> {
+fn find_plugin(entry: ClientEntry<'_>) -> Option<Availability> {
     let kind = PluginKind::from_key(entry.key)?;
     let checked = releases!("1.0.0"..);
     let class = entry.literal().filter(|class| class.starts_with(PACKAGE))?;
@@ -53,7 +55,7 @@ fn find_plugin(entry: Entry<'_>) -> Option<Availability> {
 }
 
 /// Looks up a config provider, which a worker creates at start-up (`Worker.initConfigTransformer`).
-fn find_provider(cx: &FileContext<'_>, entry: Entry<'_>) -> Option<Availability> {
+fn find_provider(cx: &FileContext<'_>, entry: ClientEntry<'_>) -> Option<Availability> {
     let name = entry.key.strip_prefix("config.providers.")?.strip_suffix(".class")?;
     // A provider's parameters follow `param.`, and may name other classes.
     let is_provider = cx.file.role == Role::ConnectWorker && !name.contains('.');

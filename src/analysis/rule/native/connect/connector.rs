@@ -8,7 +8,7 @@ use crate::{
         nearest,
     },
     base::version::{VersionSet, releases},
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{ClientType, KeyId, key, prefix::PrefixKind},
     model::framework::Framework,
 };
@@ -160,7 +160,7 @@ fn check_security_keys(cx: &mut FileContext<'_>, class: &str) {
 /// Reports `iceberg.kafka.*` settings that wrongly include an override prefix such as `producer.override.`,
 /// as a single finding.
 fn check_iceberg_overrides(cx: &mut FileContext<'_>) {
-    let client_key = |entry: &Entry<'_>| {
+    let client_key = |entry: &ClientEntry<'_>| {
         let after_iceberg = entry.key.strip_prefix(ICEBERG_PREFIX)?;
         let (_, name) = PrefixKind::Override.split(after_iceberg)?;
         KeyId::named(name)

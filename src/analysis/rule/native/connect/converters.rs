@@ -10,14 +10,14 @@ use crate::{
             nearest,
         },
     },
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::Role,
 };
 
 const CONVERTERS: [&str; 3] = ["key.converter", "value.converter", "header.converter"];
 
 /// The entries that configure a converter.
-fn converter_settings<'a>(file: &RuleInput<'a>, converter: &str) -> Vec<Entry<'a>> {
+fn converter_settings<'a>(file: &RuleInput<'a>, converter: &str) -> Vec<ClientEntry<'a>> {
     file.entries_where(|entry| entry.key.strip_prefix(converter).is_some_and(|rest| rest.starts_with('.')))
 }
 
@@ -31,8 +31,9 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
         cx.report_at(FileRule::MisspeltKey, entry).arg(Argument::Meant, "value.converter.schemas.enable");
     }
 
-    let is_json =
-        |class: Entry<'_>| class.trimmed_marked_value() == "org.apache.kafka.connect.json.JsonConverter";
+    let is_json = |class: ClientEntry<'_>| {
+        class.trimmed_marked_value() == "org.apache.kafka.connect.json.JsonConverter"
+    };
     for converter in CONVERTERS.into_iter().filter(|key| file.get(key).is_some_and(is_json)) {
         for entry in converter_settings(file, converter) {
             let name = &entry.key[converter.len() + 1..];

@@ -10,7 +10,7 @@ use crate::{
         override_policy::{ALLOWLIST, policy_allows},
     },
     base::version::releases,
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::prefix::PrefixKind,
 };
 
@@ -19,7 +19,7 @@ const SOURCE_SUPPORT: &str = "exactly.once.source.support";
 /// Reports client overrides that the worker's `ConnectorClientConfigOverridePolicy` rejects. The policy
 /// defaults to None up to 2.8.2, and to All from 3.0.0.
 pub(in crate::analysis::rule) fn check_overrides_allowed(cx: &mut FileContext<'_>, worker: &RuleInput<'_>) {
-    let policy = worker.get(OVERRIDE_POLICY).map(Entry::trimmed_marked_value);
+    let policy = worker.get(OVERRIDE_POLICY).map(ClientEntry::trimmed_marked_value);
     let allowlist = worker.value_or(ALLOWLIST, "");
     let is_allowed = |key: &str| policy_allows(policy.unwrap_or("None"), allowlist, key);
     let rejected = cx.file.entries_where(|entry| {
@@ -62,7 +62,7 @@ pub(in crate::analysis::rule) fn check_transaction_interval(
         return;
     }
 
-    let millis = |entry: Option<Entry<'_>>| entry.map_or(Some(60_000), Entry::parse_long);
+    let millis = |entry: Option<ClientEntry<'_>>| entry.map_or(Some(60_000), ClientEntry::parse_long);
     let connector_timeout = cx.file.get("producer.override.transaction.timeout.ms");
     let connector_interval = cx.file.get("transaction.boundary.interval.ms");
     if let Some(timeout) = millis(connector_timeout.or_else(|| worker.get("producer.transaction.timeout.ms")))
@@ -78,7 +78,7 @@ pub(in crate::analysis::rule) fn check_transaction_interval(
 /// Reports a sink whose consumers would join the workers' group, which `AbstractHerder` rejects.
 pub(in crate::analysis::rule) fn check_sink_group(cx: &mut FileContext<'_>, worker: &RuleInput<'_>) {
     let file = cx.file;
-    let Some(group) = worker.get("group.id").and_then(Entry::literal) else { return };
+    let Some(group) = worker.get("group.id").and_then(ClientEntry::literal) else { return };
     let clashing = match file.get("consumer.override.group.id") {
         Some(id) => Some(id).filter(|id| id.trimmed_marked_value() == group),
         None => file

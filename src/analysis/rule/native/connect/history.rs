@@ -7,7 +7,7 @@ use crate::{
         file_context::FileContext,
         input::RuleInput,
     },
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{KeyId, key},
 };
 
@@ -84,6 +84,6 @@ pub(in crate::analysis::rule) fn check_protocol_against_worker(
 }
 
 /// Returns the `security.protocol` entries of Debezium's schema history producer and consumer.
-fn security_protocols<'a>(file: &RuleInput<'a>, history: &str) -> [Option<Entry<'a>>; 2] {
+fn security_protocols<'a>(file: &RuleInput<'a>, history: &str) -> [Option<ClientEntry<'a>>; 2] {
     ["producer", "consumer"].map(|client| file.get(&format!("{history}{client}.security.protocol")))
 }

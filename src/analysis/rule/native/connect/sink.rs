@@ -9,7 +9,7 @@ use crate::{
             input::RuleInput,
         },
     },
-    input::document::Entry,
+    input::client::ClientEntry,
 };
 
 /// Checks that a sink sets exactly one of `topics` and `topics.regex` (`SinkConnectorConfig.validate`,
@@ -58,12 +58,12 @@ pub(in crate::analysis::rule) fn check_dead_letter_queue(cx: &mut FileContext<'_
     }
 }
 
-fn non_blank_entry<'a>(file: &RuleInput<'a>, key: &str) -> Option<Entry<'a>> {
+fn non_blank_entry<'a>(file: &RuleInput<'a>, key: &str) -> Option<ClientEntry<'a>> {
     file.get(key).filter(|entry| !entry.trimmed_marked_value().is_empty())
 }
 
 /// Whether a connector's class name ends with `kind` (`Sink` or `Source`), ignoring a `Connector` suffix.
-fn is_connector_kind(class: Entry<'_>, kind: &str) -> bool {
+fn is_connector_kind(class: ClientEntry<'_>, kind: &str) -> bool {
     let name = class.trimmed_marked_value();
     name.strip_suffix("Connector").unwrap_or(name).ends_with(kind)
 }

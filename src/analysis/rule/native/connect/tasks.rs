@@ -7,7 +7,7 @@ use crate::{
         file_context::FileContext,
     },
     base::text::join_and,
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{ClientType, KeyId, key},
     model::{
         effective::SetBy,
@@ -77,6 +77,6 @@ fn report_unsecured(cx: &mut FileContext<'_>, clients: &[&str]) {
 }
 
 /// Whether a `security.protocol` is known to be other than `PLAINTEXT`.
-pub(super) fn is_secure(protocol: Entry<'_>) -> bool {
+pub(super) fn is_secure(protocol: ClientEntry<'_>) -> bool {
     !protocol.may_equal("PLAINTEXT")
 }

@@ -7,7 +7,7 @@ use crate::{
         input::RuleInput,
         text::{literal, split_list},
     },
-    input::document::{Entry, Host},
+    input::client::{ClientEntry, Host},
     kafka::Role,
 };
 
@@ -69,11 +69,11 @@ pub(in crate::analysis::rule) fn check_checkpoint_policy(cx: &mut FileContext<'_
 /// Reports listed topics that are not mirrored, because `DefaultTopicFilter` excludes names that start with
 /// two underscores or end with `.replica` (2.7.2 to 4.4.0).
 pub(in crate::analysis::rule) fn check_excluded_topics(cx: &mut FileContext<'_>) {
-    let sets = |entry: &Entry<'_>, name: &str| {
+    let sets = |entry: &ClientEntry<'_>, name: &str| {
         let prefix = entry.key.strip_suffix(name);
         prefix.is_some_and(|prefix| prefix.is_empty() || (prefix.contains("->") && prefix.ends_with('.')))
     };
-    let is_filter = |entry: Entry<'_>| {
+    let is_filter = |entry: ClientEntry<'_>| {
         ["topics.exclude", "topics.blacklist", "topic.filter.class"].iter().any(|name| sets(&entry, name))
     };
     if !is_mirror(cx.file) || cx.file.document.entries().any(is_filter) {

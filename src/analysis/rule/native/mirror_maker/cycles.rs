@@ -12,7 +12,7 @@ use crate::{
         text::split_list,
     },
     base::text::join_and,
-    input::document::Entry,
+    input::client::ClientEntry,
     model::framework::FrameworkConfig,
 };
 
@@ -24,7 +24,7 @@ struct IdentityFlow<'a> {
     source: &'a str,
     target: &'a str,
     topics: BTreeSet<&'a str>,
-    policy: Entry<'a>,
+    policy: ClientEntry<'a>,
 }
 
 /// Reports replication cycles between clusters, skipping any that contain a shorter cycle.

@@ -12,7 +12,7 @@ use crate::{
         nearest,
     },
     base::version::{VersionSet, releases},
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::KeyId,
     model::framework::Framework,
 };
@@ -79,7 +79,7 @@ fn suggest_mirror_maker_key(name: &str) -> Option<&'static str> {
 
 /// Reports a `*.blacklist` or `*.exclude` filter on releases that support only the other spelling, and so
 /// ignore it (KIP-629).
-fn check_filter_name(cx: &mut FileContext<'_>, entry: Entry<'_>) {
+fn check_filter_name(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
     let Some((filter, suffix)) = entry.key.rsplit_once('.') else { return };
     let is_filter = ["topics", "groups", "config.properties"].iter().any(|name| {
         filter.strip_suffix(name).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with('.'))

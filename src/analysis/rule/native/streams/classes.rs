@@ -1,14 +1,16 @@
 //! Serdes, handlers and extractors that Streams cannot instantiate.
 
 use crate::{
-    analysis::finding::{Outcome, Severity},
-    analysis::rule::{
-        definition::{Argument, FileRule, Variant},
-        file_context::FileContext,
-        nearest,
+    analysis::{
+        finding::{Outcome, Severity},
+        rule::{
+            definition::{Argument, FileRule, Variant},
+            file_context::FileContext,
+            nearest,
+        },
     },
     base::version::{Version, VersionSet, release},
-    input::document::Entry,
+    input::client::ClientEntry,
     model::framework::{Framework, STREAMS_CLASSES, StreamsClass, missing_class_exception},
 };
 
@@ -54,13 +56,19 @@ pub(in crate::analysis::rule) fn check_classes(cx: &mut FileContext<'_>) {
 }
 
 /// Reports a class that does not exist, unless [`check_classes`] already reports it.
-pub(in crate::analysis::rule) fn report_missing_class(cx: &mut FileContext<'_>, entry: Entry<'_>) {
+pub(in crate::analysis::rule) fn report_missing_class(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
     if diagnose_unusable_class(entry, cx.clients).is_none() {
         report(cx, entry, Effect::RefusesToStart, "", cx.clients);
     }
 }
 
-fn report(cx: &mut FileContext<'_>, entry: Entry<'_>, effect: Effect, intended: &str, releases: VersionSet) {
+fn report(
+    cx: &mut FileContext<'_>,
+    entry: ClientEntry<'_>,
+    effect: Effect,
+    intended: &str,
+    releases: VersionSet,
+) {
     let (variant, severity, outcome) = match effect {
         Effect::RefusesToStart => (Variant::Missing, Severity::Error, Outcome::RefusesToStart),
         Effect::FailsWhenLoaded => (Variant::Default, Severity::Error, Outcome::FailsLater),
@@ -73,7 +81,7 @@ fn report(cx: &mut FileContext<'_>, entry: Entry<'_>, effect: Effect, intended: 
         .arg(Argument::Meant, intended);
 }
 
-fn effect_of(entry: Entry<'_>, version: Version) -> Effect {
+fn effect_of(entry: ClientEntry<'_>, version: Version) -> Effect {
     // This key has the type STRING, so Streams does not look for its class at start-up.
     if entry.key == "windowed.inner.class.serde" {
         return Effect::FailsIfUsed;
@@ -94,7 +102,7 @@ fn effect_of(entry: Entry<'_>, version: Version) -> Effect {
 }
 
 /// If Streams cannot use an entry's class, returns the suggested class and the affected releases.
-fn diagnose_unusable_class(entry: Entry<'_>, releases: VersionSet) -> Option<(String, VersionSet)> {
+fn diagnose_unusable_class(entry: ClientEntry<'_>, releases: VersionSet) -> Option<(String, VersionSet)> {
     let value = entry.trimmed_marked_value();
     let releases = releases.intersection(Framework::Streams.releases_of(entry.key));
     if releases.is_empty() {

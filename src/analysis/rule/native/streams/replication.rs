@@ -82,7 +82,7 @@ fn replication_factor(file: &RuleInput<'_>, facts: &BrokerFacts, version: Versio
 
 fn factor_may_be_set_elsewhere(file: &RuleInput<'_>) -> bool {
     // Spring Cloud Stream's binder passes on a property of its own.
-    let mut sources = file.document.client().into_iter().flat_map(LayeredClient::sources);
+    let mut sources = file.document.layered().into_iter().flat_map(LayeredClient::sources);
     let names = ["replicationFactor", "replication-factor"];
     may_be_overridden(file, FACTOR)
         || file.document.has_external_settings()
@@ -92,5 +92,5 @@ fn factor_may_be_set_elsewhere(file: &RuleInput<'_>) -> bool {
 }
 
 fn may_be_overridden(file: &RuleInput<'_>, key: &str) -> bool {
-    file.document.client().is_some_and(|client| client.may_override(key))
+    file.document.layered().is_some_and(|client| client.may_override(key))
 }

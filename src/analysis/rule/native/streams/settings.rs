@@ -1,16 +1,18 @@
 //! Settings that `StreamsConfig` overrides, or rejects in combination.
 
 use crate::{
-    analysis::finding::{Outcome, Severity},
-    analysis::rule::{
-        definition::{Argument, FileRule, Variant},
-        file_context::FileContext,
-        input::RuleInput,
-        message::display_value,
-        text::{literal, split_list},
+    analysis::{
+        finding::{Outcome, Severity},
+        rule::{
+            definition::{Argument, FileRule, Variant},
+            file_context::FileContext,
+            input::RuleInput,
+            message::display_value,
+            text::{literal, split_list},
+        },
     },
     base::version::Version,
-    input::document::Entry,
+    input::client::ClientEntry,
     kafka::{KeyId, Role, Type, key},
     model::{
         effective::{RawSetting, Reason, Refusal, SetBy},
@@ -82,7 +84,7 @@ fn check_commit_interval(cx: &mut FileContext<'_>, resolved: &FrameworkInstance<
     let prefixed = cx.file.get(PREFIXED_TIMEOUT);
     let timeout = prefixed.or_else(|| cx.file.get(key::TRANSACTION_TIMEOUT_MS.name()));
     let entry = interval.or(timeout)?;
-    let millis = interval.map_or(Some(100), Entry::parse_long)?;
+    let millis = interval.map_or(Some(100), ClientEntry::parse_long)?;
 
     let rule = FileRule::StreamsCommitIntervalTooLong;
     if resolved.refusals.iter().any(|refusal| refusal.reason == Reason::CommitIntervalAboveTransactionTimeout)
@@ -90,7 +92,7 @@ fn check_commit_interval(cx: &mut FileContext<'_>, resolved: &FrameworkInstance<
         cx.report_at(rule, entry)
             .variant(Variant::explicit_or_default(prefixed.is_some()))
             .arg(Argument::Given, millis)
-            .arg(Argument::Limit, prefixed.map_or(Some(10_000), Entry::parse_long).unwrap_or_default());
+            .arg(Argument::Limit, prefixed.map_or(Some(10_000), ClientEntry::parse_long).unwrap_or_default());
         return None;
     }
 
@@ -119,7 +121,7 @@ pub(in crate::analysis::rule) fn report_conflict(cx: &mut FileContext<'_>, refus
 fn find_conflict<'a>(
     file: &RuleInput<'a>,
     refusal: &Refusal,
-) -> Option<(Entry<'a>, Variant, Argument, String)> {
+) -> Option<(ClientEntry<'a>, Variant, Argument, String)> {
     let first = |names: &[&str]| names.iter().find_map(|name| file.get(name));
     match refusal.key_name()? {
         key @ "rack.aware.assignment.tags" => {

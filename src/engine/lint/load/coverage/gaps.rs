@@ -105,8 +105,9 @@ impl FileGaps {
         for members in groups.into_values().flat_map(split_constructions) {
             let mut places = Vec::new();
             for &(at, evidence) in &members {
-                let lines =
-                    exceptions.entry(at).or_insert_with(|| lines_with_gap_exception(&file_at(at).document));
+                let lines = exceptions
+                    .entry(at)
+                    .or_insert_with(|| lines_with_gap_exception(file_at(at).document.document()));
                 if let Some(span) = take_excepted_place(evidence, file_at(at), lines) {
                     places.push((at, evidence, span));
                 }
@@ -241,7 +242,7 @@ fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashS
             .is_some_and(|role| !names(role) && [Role::Producer, Role::Consumer].into_iter().any(names))
     };
 
-    let is_unparsed = file.document.entries().len() == 0 && file.document.gaps().is_empty();
+    let is_unparsed = file.document.document().entries().len() == 0 && file.document.gaps().is_empty();
     let nearest = lines.iter().copied().filter(|line| is_unparsed && !is_other_role(*line));
     let line = nearest.min_by_key(|line| (line.abs_diff(source.line_at(evidence.span.start)), *line))?;
     lines.remove(&line);
@@ -264,7 +265,7 @@ fn whole_file_gap(file: &LoadedFile, cache: &Files) -> Option<Gap> {
 
 /// Returns the kind of gap, its title and a description for a file in a known format that has no reader.
 fn unsupported_format(file: &LoadedFile) -> Option<(GapKind, &'static str, &'static str)> {
-    let is_unparsed = file.document.entries().len() == 0;
+    let is_unparsed = file.document.document().entries().len() == 0;
     match FileType::of(file.document.source().file_name()) {
         FileType::SourceCode => Some((GapKind::SOURCE_CODE, "source code", "source code")),
         FileType::Script => Some((GapKind::SCRIPT, "scripts", "a script")),

@@ -39,14 +39,14 @@ impl<'a> Listed<'a> {
             Self { lines: wanted.map(|name| (name, BTreeMap::new())).collect(), ..Self::default() };
         for file in files {
             let mut roles_by_source = HashMap::<&str, (&Source, Roles)>::new();
-            for (part, classification) in file.classification.zip_parts(&file.document) {
-                let client = part.client();
+            for (part, classification) in file.classification.zip_clients(&file.document) {
+                let client = part.layered();
                 let is_client = classification.is_checked();
 
                 // Record the lines of the part's entries.
                 if part.is_part() {
                     for entry in part.entries() {
-                        let (source, span) = entry.document().locate(entry.key_span);
+                        let (source, span) = entry.client().locate(entry.key_span);
                         listed.add_lines(source, span, is_client);
                         if client.is_some_and(LayeredClient::is_unattached) {
                             listed.unattached.insert((source.name(), source.line_at(span.start)));

@@ -27,7 +27,8 @@ use crate::{
     input::{
         application::{FileUse, Loading, is_framework_key},
         assembly::Files,
-        document::{Document, Gap, GapKind},
+        client::{Client, ParsedFile},
+        document::{Gap, GapKind},
         evidence::Evidence,
         ownership::evidence_in,
     },
@@ -80,12 +81,13 @@ pub(super) fn add_gaps(
                 file.classification.kind = Kind::NotKafka;
             }
             if file.document.gaps().iter().any(Gap::is_whole_template) {
-                file.document = Arc::new(file.document.copy().without_gaps(Gap::is_whole_template));
+                file.document =
+                    Arc::new(ParsedFile::clone(&file.document).without_gaps(Gap::is_whole_template));
             }
         }
 
         if !added.is_empty() {
-            file.document = Arc::new(file.document.copy().with_gaps(added));
+            file.document = Arc::new(ParsedFile::clone(&file.document).with_gaps(added));
         }
         file.named_modules = services;
     }
@@ -109,25 +111,29 @@ fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evide
         return (!evidence.is_empty()).then_some(evidence);
     }
 
-    let is_plain_client = file.has_clients() && file.parts().iter().all(Document::is_whole_file);
+    let is_plain_client = file.has_clients() && file.parts().iter().all(Client::is_whole_file);
     if !is_plain_client {
         return Some(evidence_in(document.source(), cache).to_vec());
     }
 
     // The plain client accounts for every line but the framework's.
-    (FileUse::of(document, Loading::NotSeen) == FileUse::Both).then(|| evidence_of_framework(document, cache))
+    (FileUse::of(document.whole(), Loading::NotSeen) == FileUse::Both)
+        .then(|| evidence_of_framework(document, cache))
 }
 
 /// Returns the evidence in the lines of a file that have a key of Spring or Quarkus.
-fn evidence_of_framework(document: &Document, cache: &Files) -> Vec<Evidence> {
-    if !document.entries().any(|entry| is_framework_key(entry.key)) {
+fn evidence_of_framework(document: &ParsedFile, cache: &Files) -> Vec<Evidence> {
+    if !document.document().entries().any(|entry| is_framework_key(entry.key)) {
         return Vec::new();
     }
 
     let source = document.source();
     let mut evidence = evidence_in(source, cache).to_vec();
     evidence.retain(|piece| {
-        document.entry_on(source.line_at(piece.span.start)).is_some_and(|entry| is_framework_key(entry.key))
+        document
+            .document()
+            .entry_on(source.line_at(piece.span.start))
+            .is_some_and(|entry| is_framework_key(entry.key))
     });
     evidence
 }

@@ -90,7 +90,7 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
                 }
                 continue;
             }
-            if inventory.renders.file(&file.document).is_none() {
+            if inventory.renders.file(file.document.source()).is_none() {
                 let value = WeakValue::new(&evidence, source, has_row, cache);
                 values.extend(
                     value.map(|value| WeakValue { scopes: [value.scopes, overlaid].concat(), ..value }),
@@ -119,7 +119,7 @@ fn has_gitops_values(file: &LoadedFile) -> bool {
 
 /// Returns a value that can only reach an existing client through a chart or a template.
 fn as_chart_value(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Option<WeakValue> {
-    if inventory.renders.file(&file.document).is_some() {
+    if inventory.renders.file(file.document.source()).is_some() {
         return None;
     }
 
@@ -129,7 +129,7 @@ fn as_chart_value(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory)
 
 /// Returns the modules whose containers mount the application file in which a manifest has the setting at `span`.
 fn overlaid_modules(file: &LoadedFile, span: Span) -> Vec<PathBuf> {
-    let clients = file.parts().iter().filter_map(|part| part.client());
+    let clients = file.parts().iter().filter_map(|part| part.layered());
     let mounted = clients.filter(|client| !client.deployment.overlaid_modules.is_empty()).filter(|client| {
         client
             .settings()
@@ -162,8 +162,11 @@ fn may_override(evidence: &Evidence, source: &Source, cache: &Files) -> bool {
 
 /// Returns the lines of a chart or overlay that may be the origin of a value in its output.
 fn in_render_inputs(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Vec<WeakValue> {
-    let inputs =
-        inventory.renders.file(&file.document).into_iter().flat_map(|rendered| &rendered.render.inputs);
+    let inputs = inventory
+        .renders
+        .file(file.document.source())
+        .into_iter()
+        .flat_map(|rendered| &rendered.render.inputs);
     let loaded = inputs
         .filter_map(|path| Some(inventory.files[*inventory.render_inputs.get(path)?].document.source()));
     let values = loaded.flat_map(|source| {

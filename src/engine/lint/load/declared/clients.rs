@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use super::stack::{locate_in_own_files, remove_framework_keys, stack_files};
+use super::stack::{finish_split_client, remove_framework_keys, stack_files};
 use crate::{
     base::{
         sort::sorted_unique,
@@ -24,22 +24,22 @@ use crate::{
     input::{
         assembly::{Assembly, Files},
         client::{
-            ClientLayer, DeclaredClient, DeclaredFile, LayerSetting, LayeredClient, VaryingKey,
-            flatten_alone, split_own_name,
+            Client, ClientEntry, ClientLayer, DeclaredClient, DeclaredFile, LayerSetting, LayeredClient,
+            ParsedFile, VaryingKey, flatten_alone, split_own_name,
         },
         declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
-        document::{Document, Entry, Gap, GapKind, Syntax},
+        document::{Document, Gap, GapKind, Syntax},
     },
     kafka::{KeyId, Role, is_known_setting},
     model::classify::{
-        Kind, PrefixedKeys, classify, clients_of_prefixes, may_tune_framework, role_of_own_lines,
-        split_by_prefix,
+        Kind, PrefixedKeys, classify, classify_client, clients_of_prefixes, may_tune_framework,
+        role_of_own_lines, split_by_prefix,
     },
     workspace::project::Project,
 };
 
 /// The parsed files of a client.
-type Documents<'a> = BTreeMap<&'a Path, Arc<Document>>;
+type Documents<'a> = BTreeMap<&'a Path, Arc<ParsedFile>>;
 
 pub(super) struct ClientBuilder<'a> {
     pub(super) block: &'a DeclaredBlock,
@@ -54,10 +54,11 @@ impl ClientBuilder<'_> {
         let mut documents = Documents::new();
         for path in client.orders.iter().flat_map(LoadOrder::paths) {
             let unreadable = |error: Arc<_>| read_error(&named_input(path, &self.lookup.here), &error);
-            documents.insert(path, self.files.document(path).map_err(unreadable)?);
+            documents.insert(path, self.files.parsed(path).map_err(unreadable)?);
         }
 
-        let is_plain = |file: &Arc<Document>| file.syntax() == Syntax::Properties && file.parts().is_empty();
+        let is_plain =
+            |file: &Arc<ParsedFile>| file.syntax() == Syntax::Properties && file.parts().is_empty();
         if !documents.values().all(is_plain) {
             return Ok(assembly);
         }
@@ -65,13 +66,13 @@ impl ClientBuilder<'_> {
         // The role comes from the own files of all environments together.
         let own_files = sorted_unique(client.orders.iter().flat_map(LoadOrder::own_files));
         let Some(first) = own_files.first().map(|path| &documents[path]) else { return Ok(assembly) };
-        let layers = own_files.iter().map(|path| ClientLayer::of(as_intended(&documents[path])));
-        let mut merged = LayeredClient::of_files(as_intended(first), layers.collect());
+        let layers = own_files.iter().map(|path| ClientLayer::of(as_intended(documents[path].document())));
+        let mut merged = LayeredClient::of_files(as_intended(first.document()), layers.collect());
         if self.block.prefixes.is_empty() {
             remove_framework_keys(&mut merged.layers);
         }
         merged.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
-        let own_lines = flatten_alone(as_intended(first), merged);
+        let own_lines = flatten_alone(&as_intended(first.document()).clone().into(), merged);
         let framework = if may_tune_framework(&own_lines) { framework_of(first, &documents) } else { None };
         let role = framework.or_else(|| role_of_own_lines(&own_lines));
 
@@ -114,8 +115,9 @@ impl ClientBuilder<'_> {
         let configured_role = task.applied.role.as_ref().map(|(role, _)| *role);
         let role = if self.block.prefixes.is_empty() { configured_role.or(role) } else { None };
 
-        let layers = order.files.iter().map(|DeclaredFile { file, is_own }| (&*documents[&**file], *is_own));
-        let whole = stack_files(layers, file, role, !self.block.prefixes.is_empty());
+        let layers =
+            order.files.iter().map(|DeclaredFile { file, is_own }| (documents[&**file].document(), *is_own));
+        let whole = stack_files(layers, file.document(), role, !self.block.prefixes.is_empty());
 
         // Split that document into clients and gaps.
         let mut declared = self.describe(client, order, &task, documents);
@@ -129,7 +131,7 @@ impl ClientBuilder<'_> {
         }
 
         for client in &mut clients {
-            locate_in_own_files(client, &whole);
+            finish_split_client(client, &whole);
             client.depends_on.extend(declared.sources().cloned());
             client.declared = Some(Arc::new(declared.clone()));
         }
@@ -143,7 +145,11 @@ impl ClientBuilder<'_> {
         clients.retain(|client| {
             client.has_whole_files
                 || client.settings().filter_map(LayerSetting::location).any(|at| is_own(at.source().name()))
-                || classify(&flatten_alone(file, client.clone())).roles().into_iter().map(Some).any(suits)
+                || classify_client(&flatten_alone(file.whole(), client.clone()))
+                    .roles()
+                    .into_iter()
+                    .map(Some)
+                    .any(suits)
         });
 
         // All gaps are listed under the last own file, so one from another file names that file instead of a line.
@@ -160,7 +166,7 @@ impl ClientBuilder<'_> {
     /// Returns the clients that one file with all lines would have, and its gaps.
     fn split(
         &self,
-        whole: &Document,
+        whole: &Client,
         task: &Task,
         role: Option<Role>,
         declared: &mut DeclaredClient,
@@ -168,13 +174,13 @@ impl ClientBuilder<'_> {
         if !self.block.prefixes.is_empty() {
             let mut clients = clients_of_prefixes(whole, &self.block.prefixes);
             // A UTF-16 file has no key under any prefix, but each client must still report it.
-            let layers = whole.client().into_iter().flat_map(|client| &client.layers);
+            let layers = whole.layered().into_iter().flat_map(|client| &client.layers);
             for layer in layers
                 .filter(|layer| layer.document.as_ref().is_some_and(|file| file.decoded_as_utf16().is_some()))
             {
                 if clients.is_empty() {
                     declared.role = Some(Role::Shared);
-                    return (Vec::from_iter(whole.client().cloned()), Vec::new());
+                    return (Vec::from_iter(whole.layered().cloned()), Vec::new());
                 }
                 for client in &mut clients {
                     client.layers.insert(0, layer.clone());
@@ -183,11 +189,12 @@ impl ClientBuilder<'_> {
             return (clients, Vec::new());
         }
 
-        let classification = classify(whole);
-        let split = assign_families(whole, task, self.lookup, self.files)
-            .or_else(|| split_by_prefix(whole, &classification, false));
+        let file = &ParsedFile::from(whole.clone());
+        let classification = classify(file);
+        let split = assign_families(file, task, self.lookup, self.files)
+            .or_else(|| split_by_prefix(file, &classification, false));
         if let Some(split) = split {
-            return (split.parts().iter().filter_map(Document::client).cloned().collect(), split.gaps());
+            return (split.parts().iter().filter_map(Client::layered).cloned().collect(), split.gaps());
         }
 
         match classification.kind {
@@ -198,12 +205,12 @@ impl ClientBuilder<'_> {
             Kind::NotKafka if role.is_none() => Default::default(),
             kind => {
                 declared.role = role.filter(|role| kind.role() != Some(*role));
-                (Vec::from_iter(whole.client().cloned()), Vec::new())
+                (Vec::from_iter(whole.layered().cloned()), Vec::new())
             }
         }
     }
 
-    fn unread_prefixes(&self, whole: &Document, clients: &[LayeredClient]) -> Vec<Gap> {
+    fn unread_prefixes(&self, whole: &Client, clients: &[LayeredClient]) -> Vec<Gap> {
         let prefixes = PrefixedKeys::all(whole);
         let has_list = !self.block.prefixes.is_empty();
         if prefixes.is_empty() && !has_list {
@@ -213,7 +220,7 @@ impl ClientBuilder<'_> {
         let mut read = HashSet::new();
         for client in clients {
             let part = flatten_alone(whole, client.clone());
-            let classification = classify(&part);
+            let classification = classify_client(&part);
             let seen = classification.views.iter().flat_map(|view| view.settings(&part));
             // A framework has prefixes of its own.
             let seen =
@@ -227,7 +234,7 @@ impl ClientBuilder<'_> {
             );
         }
 
-        let is_read = |entry: Entry<'_>| read.contains(entry.raw_key());
+        let is_read = |entry: ClientEntry<'_>| read.contains(entry.raw_key());
         let gaps = PrefixedKeys::gaps(&prefixes, whole, is_read);
         if gaps.is_empty() && has_list {
             Vec::from_iter(PrefixedKeys::unlisted(whole, is_read))
@@ -288,7 +295,7 @@ impl ClientBuilder<'_> {
             let further = other.files.iter().enumerate().filter(|(_, file)| !order.files.contains(file));
             for (index, DeclaredFile { file: path, .. }) in further {
                 let is_loaded_earlier = Some(index) < position_of_last;
-                let keys = documents[&**path].entries().map(|entry| entry.key.to_owned());
+                let keys = documents[&**path].document().entries().map(|entry| entry.key.to_owned());
                 varying_keys.extend(keys.map(|name| VaryingKey { name, is_loaded_earlier }));
             }
         }
@@ -321,9 +328,11 @@ pub(super) fn as_intended(file: &Document) -> &Document {
 }
 
 /// Returns the framework, such as Streams, that all of a client's files configure together.
-fn framework_of(first: &Document, documents: &Documents<'_>) -> Option<Role> {
-    let merged =
-        LayeredClient::of_files(first, documents.values().map(|file| ClientLayer::of(file)).collect());
-    let kind = classify(&flatten_alone(first, merged)).kind;
+fn framework_of(first: &ParsedFile, documents: &Documents<'_>) -> Option<Role> {
+    let merged = LayeredClient::of_files(
+        first.document(),
+        documents.values().map(|file| ClientLayer::of(file.document())).collect(),
+    );
+    let kind = classify_client(&flatten_alone(first.whole(), merged)).kind;
     if kind.is_client() { None } else { kind.role() }
 }

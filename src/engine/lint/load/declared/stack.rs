@@ -1,25 +1,25 @@
-//! Stacks plain properties files into one document, for declared clients and for fragments.
+//! Stacks plain properties files into one client, for declared clients and for fragments.
 
 use std::{collections::HashMap, sync::Arc};
 
 use crate::{
     input::{
         application::{is_framework_key, is_spring_property},
-        client::{ClientLayer, LayerOrigin, LayerSetting, LayeredClient, flatten_alone},
+        client::{Client, ClientLayer, LayerOrigin, LayerSetting, LayeredClient, flatten_alone},
         document::{Document, Entry},
     },
     kafka::{KeyId, Role},
     model::classify::read_for_role,
 };
 
-/// Returns one document with the lines of `files`, listed under `last`. Each file comes with whether it is the client's
+/// Returns one client with the lines of `files`, listed under `last`. Each file comes with whether it is the client's
 /// own. The others may also have settings for another role.
 pub(in super::super) fn stack_files<'a>(
     files: impl Iterator<Item = (&'a Document, bool)>,
     last: &Document,
     role: Option<Role>,
     has_prefixes: bool,
-) -> Document {
+) -> Client {
     let layers = files.map(|(file, is_own)| {
         let mut layer = ClientLayer::of(file);
         if !is_own {
@@ -33,14 +33,11 @@ pub(in super::super) fn stack_files<'a>(
         remove_framework_keys(&mut whole.layers);
     }
     link_overrides(&mut whole.layers);
-    flatten_alone(last, whole)
+    flatten_alone(&last.clone().into(), whole)
 }
 
-/// Points the settings of a client that was split from a stacked document at the lines of their own files.
-pub(in super::super) fn locate_in_own_files(client: &mut LayeredClient, whole: &Document) {
-    for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
-        setting.locate_in_own_file();
-    }
+/// Links the overridden lines of a client that was split from `whole`, and keeps its site only in its own file.
+pub(in super::super) fn finish_split_client(client: &mut LayeredClient, whole: &Client) {
     link_overrides(&mut client.layers);
     client.site.take_if(|site| whole.locate(*site).1 != *site);
 }

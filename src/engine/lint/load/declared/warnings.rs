@@ -98,7 +98,9 @@ pub(super) fn reject_unlisted_environments(
 }
 
 fn has_key(path: &Path, files: &Files, is_wanted: impl Fn(&str) -> bool) -> bool {
-    files.document(path).is_ok_and(|file| as_intended(&file).entries().any(|entry| is_wanted(entry.key)))
+    files
+        .parsed(path)
+        .is_ok_and(|file| as_intended(file.document()).entries().any(|entry| is_wanted(entry.key)))
 }
 
 /// Describes an `[[override]]` that sets the release of a client's first own file, but misses the last, which decides.

@@ -19,9 +19,9 @@ use crate::{
     input::{
         assembly::Files,
         client::{
-            ClientLayer, FileSpan, LayerSetting, LayerValue, LayeredClient, Override, UnreadSource, attach,
+            Client, ClientLayer, FileSpan, LayerSetting, LayerValue, LayeredClient, Override, UnreadSource,
+            attach,
         },
-        document::Document,
         evidence::{Weakening, guarantee_key, literal},
         layout::is_source_code,
     },
@@ -52,7 +52,7 @@ impl Overrides {
     ) {
         // A client that has all of its settings in code only stands in if no other client can get the line.
         let (fixed, others): (Vec<_>, Vec<_>) = clients.partition(|id| {
-            !is_framework_key && files[id.file].client(*id).document.client().is_some_and(is_fixed_in_code)
+            !is_framework_key && files[id.file].client(*id).client.layered().is_some_and(is_fixed_in_code)
         });
         let timeouts = if is_timeout(change.key) { suppliers(at, change, cache) } else { Vec::new() };
         for id in others {
@@ -151,9 +151,9 @@ impl Overrides {
         {
             let document = &files[index].document;
             // Plain parts come before those that have layers.
-            let plain = document.parts().iter().take_while(|part| part.client().is_none());
-            let plain: Vec<_> = plain.map(Document::copy).collect();
-            let mut clients: Vec<_> = document.parts().iter().filter_map(Document::client).cloned().collect();
+            let plain = document.parts().iter().take_while(|part| part.layered().is_none());
+            let plain: Vec<_> = plain.cloned().collect();
+            let mut clients: Vec<_> = document.parts().iter().filter_map(Client::layered).cloned().collect();
 
             for (part, lines) in parts {
                 let client = &mut clients[part - plain.len()];
@@ -172,8 +172,7 @@ impl Overrides {
                 }
             }
 
-            files[index].document =
-                Arc::new(attach(document.shared_copy().copy().with_parts(plain), clients));
+            files[index].document = Arc::new(attach(document.with_parts(plain), clients));
         }
     }
 }

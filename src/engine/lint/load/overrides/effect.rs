@@ -49,13 +49,13 @@ impl Effect {
         id: ClientId,
     ) -> Self {
         let part = file.client(id);
-        let key = KeyId::named(change.key).and_then(|key| key.counterpart(part.document.family()));
+        let key = KeyId::named(change.key).and_then(|key| key.counterpart(part.client.family()));
         let value = literal(change.value).unwrap_or_else(|| UNKNOWN.into());
         let weakened = Weakening::of(change.key, change.value).map(|weak| weak.guarantee);
-        let releases = file.task.applied.releases_for(part.document).clients;
+        let releases = file.task.applied.releases_for(part.client).clients;
 
         let mut effect = Self::default();
-        for config in ClientConfig::all(part.document, part.classification, file.task.applied.complete) {
+        for config in ClientConfig::of(part.client, part.classification, file.task.applied.complete) {
             for before in releases.iter().flat_map(|release| config.resolve_known_settings(None, release)) {
                 let Effective { role, version, .. } = before.effective;
                 if !before.handles_application_records()

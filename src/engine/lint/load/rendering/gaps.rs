@@ -14,8 +14,8 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::{ClientLayer, attach},
-        document::{Document, Gap, GapKind, unparsed_document},
+        client::{Client, ClientLayer, ParsedFile, attach},
+        document::{Gap, GapKind, unparsed_document},
         overlays::{OutputCounts, Tool, has_disabled_client},
     },
     workspace::rendering::packaged_templates,
@@ -96,8 +96,8 @@ pub(crate) fn mark_ambiguous_workers(
 ) {
     const REASON: &str = "its worker differs between environments";
     for (connector, worker) in links {
-        let Some(linked) = renders.file(&files[worker.file].document) else { continue };
-        let rendered_connector = renders.file(&files[connector.file].document);
+        let Some(linked) = renders.file(files[worker.file].document.source()) else { continue };
+        let rendered_connector = renders.file(files[connector.file].document.source());
         let may_run = |other: &RenderedFile| {
             let is_same_worker = other.resource == linked.resource
                 && (other.base == linked.base || other.environment.name != linked.environment.name);
@@ -108,7 +108,7 @@ pub(crate) fn mark_ambiguous_workers(
         // Find the keys in which the possible workers differ.
         let settings = inherited_settings(&files[worker.file]);
         let mut keys = Vec::new();
-        for other in files.iter().filter(|file| renders.file(&file.document).is_some_and(may_run)) {
+        for other in files.iter().filter(|file| renders.file(file.document.source()).is_some_and(may_run)) {
             keys.extend(
                 inherited_settings(other).symmetric_difference(&settings).map(|(key, _)| (*key).to_owned()),
             );
@@ -119,7 +119,7 @@ pub(crate) fn mark_ambiguous_workers(
 
         // Give the connector a copy of its worker in which those keys are unknown.
         let part = worker.document(files);
-        let Some(mut client) = part.client().cloned() else { continue };
+        let Some(mut client) = part.layered().cloned() else { continue };
         let client_keys: Option<Vec<_>> = keys.iter().map(|key| client_key(key).map(str::to_owned)).collect();
         client.layers.push(match client_keys {
             Some(client_keys) => ClientLayer::open_for(client_keys, REASON),
@@ -129,8 +129,8 @@ pub(crate) fn mark_ambiguous_workers(
         let open = attach(unparsed_document(part.source(), part.syntax()), vec![client]);
 
         let gap = Gap::new(GapKind::UNKNOWN_VALUE, "connectors with several workers", REASON);
-        let mut document = files[connector.file].document.copy().with_gaps([gap]);
-        document.set_worker(connector.part, open.parts()[0].shared_copy());
+        let mut document = ParsedFile::clone(&files[connector.file].document).with_gaps([gap]);
+        document.set_worker(connector.part, open.parts()[0].clone());
         files[connector.file].document = Arc::new(document);
     }
 }
@@ -148,7 +148,7 @@ fn may_run_elsewhere(connector: &RenderedFile, linked: &RenderedFile, other: &Re
 /// Returns the settings of a worker that affect the clients of its connectors.
 fn inherited_settings(worker: &LoadedFile) -> BTreeSet<(&str, &str)> {
     let entries =
-        worker.parts().iter().flat_map(Document::entries).map(|entry| (entry.key, entry.marked_value()));
+        worker.parts().iter().flat_map(Client::entries).map(|entry| (entry.key, entry.marked_value()));
     let policies = ["connector.client.config.override.policy", "exactly.once.source.support"];
     entries.filter(|(key, _)| client_key(key).is_some() || policies.contains(key)).collect()
 }

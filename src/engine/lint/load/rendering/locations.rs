@@ -22,7 +22,8 @@ use crate::{
         request::rendering::renders::RenderedFile,
     },
     input::{
-        document::{Document, Entry, Gap, describe_environments},
+        client::{Client, ClientEntry},
+        document::{Gap, describe_environments},
         overlays::Tool,
     },
     kafka::{HIDDEN, is_public_setting, redacted},
@@ -37,19 +38,14 @@ const MAX_QUOTED_LENGTH: usize = 80;
 /// A setting in rendered text.
 struct RenderedSetting<'a> {
     file: &'a RenderedFile,
-    entry: Entry<'a>,
+    entry: ClientEntry<'a>,
 }
 
 impl<'a> RenderedSetting<'a> {
     /// Finds the setting at a span of a rendered file. Prefers the entry that `client` receives, and falls back to
     /// the file's own entry.
-    fn at(
-        span: Span,
-        document: &'a Document,
-        client: &'a Document,
-        inventory: &'a Inventory,
-    ) -> Option<Self> {
-        let file = inventory.renders.file(document)?;
+    fn at(span: Span, document: &'a Client, client: &'a Client, inventory: &'a Inventory) -> Option<Self> {
+        let file = inventory.renders.file(document.source())?;
         let received = client.entries().find(|entry| {
             let (source, place) = client.locate(entry.span());
             source.name() == file.source.name() && place.contains(span.start)
@@ -58,7 +54,7 @@ impl<'a> RenderedSetting<'a> {
     }
 
     fn local(&self, span: Span) -> Span {
-        self.entry.document().locate(span).1
+        self.entry.client().locate(span).1
     }
 
     fn is_public(&self) -> bool {
@@ -150,7 +146,7 @@ pub(crate) fn move_finding(
 ) -> Vec<(FileId, Span)> {
     let part = client.document(&inventory.files);
     let document = |id: FileId| &*inventory.files[id.0].document;
-    let is_rendered = |id: FileId| inventory.renders.file(document(id)).is_some();
+    let is_rendered = |id: FileId| inventory.renders.file(document(id).source()).is_some();
     let first = document(finding.file);
 
     let mut public = Vec::new();
@@ -164,20 +160,20 @@ pub(crate) fn move_finding(
 
     // Move the related locations, and drop those that remain in rendered text.
     finding.related.retain_mut(|related| {
-        let setting = RenderedSetting::at(related.span, document(related.file), part, inventory);
+        let setting = RenderedSetting::at(related.span, document(related.file).whole(), part, inventory);
         if let Some(place) = setting.and_then(|setting| locate(&setting, related.span)) {
             (related.file, related.span) = place;
         }
         !is_rendered(related.file)
     });
 
-    let environment = inventory.renders.of_client(part).or_else(|| inventory.renders.file(first));
+    let environment = inventory.renders.of_client(part).or_else(|| inventory.renders.file(first.source()));
     finding.fix.take_if(|fix| environment.is_some() || fix.edits.iter().any(|edit| is_rendered(edit.file)));
 
     // Move the finding itself, and collect the other places at which a comment may suppress it.
     let mut comment_places = Vec::from_iter(environment.map(|file| (file.manifest().to_owned(), None)));
-    if let Some(file) = inventory.renders.file(first) {
-        let setting = finding.span.and_then(|span| RenderedSetting::at(span, first, part, inventory));
+    if let Some(file) = inventory.renders.file(first.source()) {
+        let setting = finding.span.and_then(|span| RenderedSetting::at(span, first.whole(), part, inventory));
         let setting = setting.filter(|RenderedSetting { entry, .. }| {
             finding.keys.iter().any(|key| key == entry.raw_key() || key == entry.key)
         });
@@ -208,7 +204,7 @@ pub(crate) fn move_finding(
         }
     }
 
-    let secrets = environment.map(|_| [first, part].map(Secrets::of));
+    let secrets = environment.map(|_| [Secrets::of(first), Secrets::of_client(part)]);
     reword(finding, |text| {
         let text = inventory.renders.reword(text, part);
         secrets.iter().flatten().fold(text, |text, secrets| secrets.scrub(&text).into_owned())
@@ -246,7 +242,7 @@ fn move_to_suppression(finding: &mut Finding, places: Vec<(PathBuf, Option<Span>
     let places = places.into_iter().filter_map(|(path, span)| Some((file_id(&path, inventory)?, span)));
     let suppressed = places.filter(|(file, _)| *file != finding.file).find_map(|(file, span)| {
         let moved = vec![Finding { file, span, ..finding.clone() }];
-        silence(&inventory.files[file.0].document, file, moved).1.pop()
+        silence(inventory.files[file.0].document.document(), file, moved).1.pop()
     });
     if let Some(suppressed) = suppressed {
         *finding = suppressed.finding;
@@ -283,7 +279,8 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
         let is_yes = listed.answer.holds == Some(true);
         let is_wanted = if is_yes { renders.finds_lines_of_yes } else { renders.finds_deciding_lines };
         let loaded = if is_wanted { inventory.named(name) } else { None };
-        let setting = loaded.and_then(|loaded| RenderedSetting::at(*span, &loaded.document, part, inventory));
+        let setting =
+            loaded.and_then(|loaded| RenderedSetting::at(*span, loaded.document.whole(), part, inventory));
         let line = setting.and_then(|setting| setting.deciding_line(*span, inventory)).map(|(id, span)| {
             let source = inventory.files[id.0].document.source();
             (source.name().to_owned(), span, source.line_at(span.start))
@@ -303,7 +300,7 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
     row.release_reason = renders.reword(&row.release_reason, part).into();
     row.unread = row.unread.map(|reason| renders.reword(&reason, part));
 
-    if let Some(file) = renders.file(part) {
+    if let Some(file) = renders.file(part.source()) {
         row.path = manifest_name(file, inventory);
         row.span = None;
         row.line = None;
@@ -317,9 +314,9 @@ pub(crate) fn gaps(inventory: &Inventory) -> Vec<NotChecked> {
     for loaded @ LoadedFile { document, .. } in
         inventory.files.iter().filter(|file| file.affected.contains(&true))
     {
-        let Some(file) = inventory.renders.file(document) else { continue };
+        let Some(file) = inventory.renders.file(document.source()) else { continue };
         for gap in file_gaps(loaded) {
-            let mut reason = inventory.renders.reword(&gap.reason, document);
+            let mut reason = inventory.renders.reword(&gap.reason, document.whole());
             if file.render.output.is_ok() {
                 reason = format!("{reason} (in {})", file.title());
             }

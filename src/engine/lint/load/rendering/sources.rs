@@ -24,6 +24,7 @@ use crate::{
     },
     input::{
         assembly::Files,
+        client::ParsedFile,
         document::{Document, Syntax, read_by_line, unparsed_document},
     },
     model::classify::classify,
@@ -38,16 +39,16 @@ pub(crate) fn add(
     files: &Files,
 ) -> Result<HashMap<PathBuf, usize>, Error> {
     let here = &request.lookup.here;
-    let unrelated = classify(&unparsed_document(&Source::new("empty.yaml", Vec::new()), Syntax::Yaml));
+    let unrelated = classify(&unparsed_document(&Source::new("empty.yaml", Vec::new()), Syntax::Yaml).into());
     let without_clients = |input: Input, document: Document| -> Result<LoadedFile, Error> {
         let task = Task { applied: request.lookup.settings_for(&input, &mut NoNotices)?, input };
-        Ok(LoadedFile::new_requested(Arc::new(task), Arc::new(document), unrelated.clone()))
+        Ok(LoadedFile::new_requested(Arc::new(task), Arc::new(document.into()), unrelated.clone()))
     };
 
     for (file, gap) in failed_renders(renders) {
         let name = file.source.name();
         if let Some(existing) = loaded.iter_mut().find(|other| other.document.source().name() == name) {
-            existing.document = Arc::new(existing.document.copy().with_gaps([gap]));
+            existing.document = Arc::new(ParsedFile::clone(&existing.document).with_gaps([gap]));
         } else {
             let document = unparsed_document(&file.source, Syntax::Yaml).with_gaps([gap]);
             loaded.push(without_clients(unnamed_input(&files.path(&file.source), files), document)?);
@@ -59,7 +60,7 @@ pub(crate) fn add(
     let piped = requested.iter().filter(|(_, input)| matches!(input.place, InputSource::Given(_)));
     let mut paths: BTreeSet<_> =
         piped.map(|(path, _)| path).filter(|path| renders.replaced.contains(*path)).collect();
-    for render in loaded.iter().filter_map(|file| Some(&renders.file(&file.document)?.render)) {
+    for render in loaded.iter().filter_map(|file| Some(&renders.file(file.document.source())?.render)) {
         paths.extend(render.inputs.iter().filter(|path| renders.replaced.contains(*path)));
         paths.insert(&render.unit.manifest);
     }

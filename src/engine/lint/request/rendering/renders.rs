@@ -13,7 +13,8 @@ use crate::{
         vfs::FileSystem,
     },
     input::{
-        document::{Because, ClientIdentity, ContainerId, Document, Gap, NamedEnvironment},
+        client::Client,
+        document::{Because, ClientIdentity, ContainerId, Gap, NamedEnvironment},
         overlays::RenderUnit,
     },
     workspace::{
@@ -80,10 +81,10 @@ impl RenderedFile {
     }
 
     /// Assigns a client to this file's environment, and removes this file's path from the client's identity.
-    pub(crate) fn adopt(&self, identity: &mut ClientIdentity, part: &Document, project: &Project) {
+    pub(crate) fn adopt(&self, identity: &mut ClientIdentity, part: &Client, project: &Project) {
         let name = &self.environment.name;
-        let has_workload = part.client().is_some_and(|client| client.deployment.workload.is_some());
-        identity.environments = vec![match part.profile(None) {
+        let has_workload = part.layered().is_some_and(|client| client.deployment.workload.is_some());
+        identity.environments = vec![match part.profile() {
             Some(profile) if !has_workload => format!("{name} (profile {profile})"),
             _ => name.clone(),
         }];
@@ -157,13 +158,14 @@ pub(crate) struct Renders {
 }
 
 impl Renders {
-    pub(crate) fn file(&self, document: &Document) -> Option<&RenderedFile> {
-        self.files.get(document.source().name())
+    pub(crate) fn file(&self, source: &Source) -> Option<&RenderedFile> {
+        self.files.get(source.name())
     }
 
     /// Returns the file that a client is listed under, or that has the container in which its code runs.
-    pub(crate) fn of_client(&self, part: &Document) -> Option<&RenderedFile> {
-        self.file(part).or_else(|| self.files.get(&part.client()?.deployment.container.as_ref()?.manifest))
+    pub(crate) fn of_client(&self, part: &Client) -> Option<&RenderedFile> {
+        self.file(part.source())
+            .or_else(|| self.files.get(&part.layered()?.deployment.container.as_ref()?.manifest))
     }
 
     /// Returns the files that were rendered from `directory` and are visible to the file named `reader`.
@@ -189,9 +191,9 @@ impl Renders {
 
     /// Rewrites the references to rendered files and their lines in a text about `document`, and removes the
     /// advice to pass `--render`.
-    pub(crate) fn reword(&self, text: &str, document: &Document) -> String {
+    pub(crate) fn reword(&self, text: &str, document: &Client) -> String {
         let mut text = text.replace(Gap::RENDER_HINT, "it was not rendered").replace(" without --render", "");
-        if let Some(worker) = document.worker().and_then(|worker| self.file(worker)) {
+        if let Some(worker) = document.worker().and_then(|worker| self.file(worker.source())) {
             text = text.replace(Because::WorkerFile.text(), &worker.title());
         }
 
@@ -207,7 +209,7 @@ impl Renders {
             }
         }
 
-        let has_text = self.file(document).is_some_and(|file| file.render.output.is_ok());
+        let has_text = self.file(document.source()).is_some_and(|file| file.render.output.is_ok());
         if has_text { replace_numbered(&text, "line ", "a rendered line") } else { text }
     }
 }

@@ -49,7 +49,7 @@ impl Accounting<'_> {
         let service = service_of(path, self.cache);
         // Settings that the file prepares for a library are the same client.
         let has_own_row = || {
-            let parts = file.classification.zip_parts(&file.document);
+            let parts = file.classification.zip_clients(&file.document);
             parts.into_iter().any(|(part, classification)| {
                 is_inferred(part) && role.is_some_and(|role| classification.roles().contains(&role))
             })

@@ -27,9 +27,9 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::FileSpan,
+        client::{Client, FileSpan, Host},
         config_source::is_application_file,
-        document::{Document, Gap, GapKind, Host},
+        document::{Gap, GapKind},
         evidence::{Evidence, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash},
         layout::{Dependencies, build_root, deployed_module, is_module_file, is_source_code},
         overlays::{charts_around, patches_in},
@@ -241,7 +241,9 @@ impl<'a> Accounting<'a> {
                 .unwrap_or_else(|| self.record_override(evidence, searched, overrides)),
             Subject::Address { spelling, .. } => self.address(evidence, *spelling, line, searched),
             Subject::ConnectorClass | Subject::Endpoint if self.is_used(line, searched) => Read,
-            Subject::ConnectorClass if file.has_clients() && file.document.has_parse_error() => Read,
+            Subject::ConnectorClass if file.has_clients() && file.document.document().has_parse_error() => {
+                Read
+            }
             Subject::Binding | Subject::Functions => self.binding(evidence, searched),
             Subject::Use(_) if searched.has_gap_in(line) => Read,
             Subject::Use(_) if evidence.is_topology() => self.topology(searched),
@@ -424,8 +426,8 @@ impl<'a> Accounting<'a> {
             return false;
         }
 
-        let mut entries = file.parts().iter().flat_map(Document::entries);
-        if !file.classification.zip_parts(document).all(|(_, part)| part.kind == Kind::Client)
+        let mut entries = file.parts().iter().flat_map(Client::entries);
+        if !file.classification.zip_clients(document).all(|(_, part)| part.kind == Kind::Client)
             || entries.any(|entry| guarantee_key(entry.key).is_some())
         {
             return false;
@@ -457,7 +459,7 @@ impl<'a> Accounting<'a> {
         let Searched { file, path, .. } = searched;
         let line = file.document.source().line_at(evidence.span.start);
         let is_property = || {
-            let key = file.document.entry_on(line).map(|entry| entry.key.to_ascii_lowercase());
+            let key = file.document.document().entry_on(line).map(|entry| entry.key.to_ascii_lowercase());
             // Quarkus writes `env.vars` into the manifest that it generates.
             key.is_some_and(|key| {
                 FRAMEWORK_KEYS.iter().any(|start| key.starts_with(start)) && !key.contains(".env.vars.")
@@ -473,7 +475,7 @@ impl<'a> Accounting<'a> {
         }
 
         // A syntax error is reported by itself.
-        if file.has_clients() && file.document.has_parse_error() {
+        if file.has_clients() && file.document.document().has_parse_error() {
             return true;
         }
         is_variable && is_bound_by_module(path, line, self.cache)
@@ -486,10 +488,10 @@ impl<'a> Accounting<'a> {
         }
         let document = &file.document;
         let source = document.source();
-        let Some(property) = document.entry_on(source.line_at(line.start)) else { return false };
+        let Some(property) = document.document().entry_on(source.line_at(line.start)) else { return false };
 
         let start = format!("${{{}", property.key);
-        document.entries().any(|entry| {
+        document.document().entries().any(|entry| {
             entry.marked_value().split_once(&start).is_some_and(|(_, rest)| rest.starts_with(['}', ':']))
                 && self.listed.uses(source, entry.span()) == Some(true)
         })
@@ -502,11 +504,12 @@ impl<'a> Accounting<'a> {
             return false;
         }
         let document = &file.document;
-        let address = document.entry_on(document.source().line_at(line.start));
+        let address = document.document().entry_on(document.source().line_at(line.start));
         let Some((section, _)) = address.and_then(|entry| entry.key.rsplit_once('.')) else { return false };
 
         let service = service_of(path, self.cache);
         document
+            .document()
             .entries()
             .any(|entry| entry.key.strip_prefix(section).is_some_and(|rest| squash(rest) == "groupid"))
             && self.request.covers(&service)
@@ -575,8 +578,8 @@ impl Searched<'_> {
     }
 }
 
-pub(super) fn is_inferred(part: &Document) -> bool {
-    part.client().is_some_and(|client| client.inference.is_some() && !client.is_unattached())
+pub(super) fn is_inferred(part: &Client) -> bool {
+    part.layered().is_some_and(|client| client.inference.is_some() && !client.is_unattached())
 }
 
 /// Whether a line gives one of Spring Boot's variables to a module. The module's clients are known even if their

@@ -3,7 +3,8 @@
 
 use strum::{EnumString, IntoStaticStr};
 
-use super::{metadata::ClientMetadata, types::Document};
+use super::types::{Client, ParsedFile};
+use crate::input::document::ClientMetadata;
 
 /// The origin of a client's settings: a framework, a platform or a kind of input.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, EnumString, IntoStaticStr)]
@@ -28,9 +29,14 @@ impl Host {
         self.into()
     }
 
-    /// Returns the host of a document's clients, if they all have the same one.
-    pub(crate) fn of(document: &Document) -> Option<Self> {
-        document.source_kind(None)?.parse().ok()
+    /// Returns the host of a client.
+    pub(crate) fn of(client: &Client) -> Option<Self> {
+        client.source_kind()?.parse().ok()
+    }
+
+    /// Returns the host of a file's clients, if they all have the same one.
+    pub(crate) fn of_file(file: &ParsedFile) -> Option<Self> {
+        file.source_kind(None)?.parse().ok()
     }
 
     pub(crate) fn is_source_of(self, metadata: &ClientMetadata) -> bool {

@@ -1,0 +1,127 @@
+//! Edits the entries of a client. Each edit goes to the grammar of the file that contains the entry.
+
+use std::sync::Arc;
+
+use super::{
+    entry::ClientEntry,
+    insertion::{Insertion, PrefixedInsertion},
+    types::{Client, Settings},
+};
+use crate::{
+    base::source::{Source, Span},
+    input::document::{Change, Entry, NewEntry},
+};
+
+impl Client {
+    pub(super) fn to_global_change(&self, source: &Source, change: Change) -> Option<Change> {
+        let Some(flattened_map) = self.source_map().filter(|_| self.layered().is_some()) else {
+            return Some(change);
+        };
+        Some(Change { span: flattened_map.global_span(source, change.span)?, ..change })
+    }
+
+    /// Returns the name under which the client's file must set a Kafka key.
+    #[must_use]
+    pub fn name_of(&self, key: &str) -> String {
+        match &self.settings {
+            Settings::Plain(document) => document.name_of(key),
+            Settings::Layered(flattened) => {
+                let insertion = flattened.layered.insertion.as_ref();
+                insertion.map_or_else(|| key.into(), |insertion| insertion.name(key))
+            }
+        }
+    }
+
+    /// Returns the edit that inserts an entry, after the specified one if possible.
+    #[must_use]
+    pub fn with_entry(&self, after: Option<ClientEntry<'_>>, new: NewEntry<'_>) -> Option<Change> {
+        let (source, change) = self.insert(after.map(|entry| entry.written()), new)?;
+        self.to_global_change(&source, change)
+    }
+
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+        match &self.settings {
+            Settings::Plain(document) => Some((document.source().clone(), document.with_entry(after, new)?)),
+            // The new key could replace a value that cannot be seen.
+            Settings::Layered(flattened) if flattened.layered.may_override(new.key) => None,
+            Settings::Layered(flattened) => flattened.layered.insertion.as_ref()?.insert(after, new),
+        }
+    }
+
+    /// Returns the insertion for a client that is made of this client's keys under `prefix`.
+    pub(crate) fn insertion_under(&self, prefix: String) -> Arc<dyn Insertion> {
+        match &self.settings {
+            Settings::Plain(document) => Arc::new(PrefixedInsertion { document: document.clone(), prefix }),
+            Settings::Layered(_) => Arc::new(InsertionThroughClient { client: self.clone(), prefix }),
+        }
+    }
+
+    /// Returns the spans that reuse the text at `span`, such as the aliases of a YAML anchor.
+    #[must_use]
+    pub fn uses(&self, span: Span) -> Vec<Span> {
+        self.document().uses(span)
+    }
+
+    /// Returns the escape sequence for a character that the encoding of the client's file cannot represent.
+    #[must_use]
+    pub fn escaped(&self, character: char) -> Option<String> {
+        self.document().escaped(character)
+    }
+}
+
+impl ClientEntry<'_> {
+    /// Returns the edit that replaces the value, or `None` if that cannot be done reliably.
+    #[must_use]
+    pub fn with_value(&self, value: &str) -> Option<Change> {
+        if self.setting_location().is_some_and(|at| !at.editable.value) {
+            return None;
+        }
+        self.client().to_global_change(self.source(), self.written().with_value(value)?)
+    }
+
+    /// Returns the edit that replaces the key, and keeps any prefix that the file gives it.
+    #[must_use]
+    pub fn with_key(&self, key: &str) -> Option<Change> {
+        if self.setting_location().is_some_and(|at| !at.editable.key) {
+            return None;
+        }
+
+        let written = self.written();
+        let change = if written.key == self.key {
+            written.with_key(key)?
+        } else {
+            let start =
+                written.key_span.start + self.source().borrowed_text(written.key_span)?.rfind(self.key)?;
+            Change { span: Span::new(start, start + self.key.len()), text: key.into() }
+        };
+        self.client().to_global_change(self.source(), change)
+    }
+
+    /// Returns the edit that removes the entry, unless an overridden value would come back.
+    #[must_use]
+    pub fn removal_edit(&self) -> Option<Change> {
+        if self.setting_location().is_some_and(|at| !at.editable.removal || at.overridden.is_some()) {
+            return None;
+        }
+        self.client().to_global_change(self.source(), self.written().removal_edit()?)
+    }
+}
+
+/// Adds keys under a prefix, wherever a layered client would add them.
+struct InsertionThroughClient {
+    client: Client,
+    prefix: String,
+}
+
+impl Insertion for InsertionThroughClient {
+    fn name(&self, key: &str) -> String {
+        self.client.name_of(&format!("{}{key}", self.prefix))
+    }
+
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+        // Stacked files get a new key at the end of the last one, so that it overrides all of their lines.
+        let after = if self.client.is_whole_file() { None } else { after };
+        let key = format!("{}{}", self.prefix, new.key);
+        self.client.insert(after, NewEntry { key: &key, ..new })
+    }
+}
