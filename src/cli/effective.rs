@@ -60,16 +60,16 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     let read = reading.read(terminal);
 
     let mut configs = Vec::new();
-    for (task, document) in &read {
+    for (task, parsed) in &read {
         let Task { input, applied } = &**task;
-        let classification = task.classify(document);
+        let classification = task.classify(parsed);
         let count_before = configs.len();
         // The properties format can only describe a single client.
         let fits_format = |config: &ClientConfig<'_>| {
             args.format != EffectiveFormatName::Properties || config.role.client().is_some()
         };
         let in_file =
-            ClientConfig::all(document, &classification, applied.complete).into_iter().filter(fits_format);
+            ClientConfig::all(parsed, &classification, applied.complete).into_iter().filter(fits_format);
         configs.extend(in_file.map(|config| PendingClient { config, applied }));
         if configs.len() == count_before && input.named {
             terminal.note(&format!("{}: no Kafka client ({})", input.shown, classification.because));
@@ -87,12 +87,12 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
 
     let mut differences = Differences::default();
     for config in &configs {
-        differences.add(config.config.document.source().name(), config.patch_differences(keys));
+        differences.add(config.config.client.source().name(), config.patch_differences(keys));
     }
     differences.emit_notes(terminal);
 
     if args.format == EffectiveFormatName::Text {
-        configs = sort_by_client(configs, |client| (client.config.document, client.config.role));
+        configs = sort_by_client(configs, |client| (client.config.client, client.config.role));
     }
     let format = match args.format {
         EffectiveFormatName::Text => EffectiveFormat::Text { all: args.all },
@@ -109,7 +109,7 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     let style = terminal.style;
     format.write(EffectiveReport { clients: resolved, keys }, style, terminal.out())?;
 
-    note_releases(read.iter().map(|(task, document)| task.applied.releases_for_file(document)), terminal);
+    note_releases(read.iter().map(|(task, parsed)| task.applied.releases_for_file(parsed)), terminal);
     Ok(if reading.failed { Status::Failed } else { Status::Clean })
 }
 
@@ -121,7 +121,7 @@ struct PendingClient<'a> {
 
 impl PendingClient<'_> {
     fn resolve(&self, keys: Option<&[KeyId]>) -> Vec<ClientOfFile<'_>> {
-        ClientOfFile::resolve(&self.config, self.applied.releases_for(self.config.document).clients, keys)
+        ClientOfFile::resolve(&self.config, self.applied.releases_for(self.config.client).clients, keys)
     }
 
     /// Finds the results that differ on other patch releases of a partial version such as `3.0`.

@@ -194,7 +194,7 @@ fn apply_edits(
     let mut rewritten = Vec::new();
     for file_clients in clients.chunk_by(|client, next| client.file == next.file) {
         let file = file_clients[0].file;
-        let before = &prepared.report.file(file).document;
+        let before = &prepared.report.file(file).parsed;
         let after = rewriting.apply(before, file_clients);
 
         if !prepared.is_requested(file) {
@@ -218,7 +218,7 @@ fn apply_edits(
     let mut changed_files = 0;
     let mut piped = false;
     for (file, after) in rewritten {
-        let before = &prepared.report.file(file).document;
+        let before = &prepared.report.file(file).parsed;
         let path = before.source().name();
         let is_changed = before.source().bytes() != after.source().bytes();
         if is_changed && let Some(rule) = errors.get(path) {

@@ -159,7 +159,7 @@ impl ActionBuilder<'_> {
     }
 
     fn text_edits(&self, file: FileId, edits: &[Edit], fixed: &[&Finding]) -> Option<Vec<TextEdit>> {
-        let before = &self.report.file(file).document;
+        let before = &self.report.file(file).parsed;
         let source = before.source();
         let after = reader::read(Source::new(source.name(), fix::apply_edits(source, edits)?));
 

@@ -44,7 +44,7 @@ impl DocumentClients {
         self.files.iter().flat_map(|(task, document)| {
             ClientConfig::all(document, &task.classify(document), task.applied.complete).into_iter().map(
                 |config| {
-                    let releases = task.applied.releases_for(config.document);
+                    let releases = task.applied.releases_for(config.client);
                     (config, releases)
                 },
             )

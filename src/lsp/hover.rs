@@ -32,8 +32,8 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
     let mut range = None;
     let mut all_releases = VersionSet::NONE;
     for (config, releases) in clients.configs() {
-        for target in targets_at(document, config.document, position) {
-            let secrets = Secrets::of_client(config.document);
+        for target in targets_at(document, config.client, position) {
+            let secrets = Secrets::of_client(config.client);
             for version in releases.clients.iter() {
                 page.add_target(&config, &target, version, &secrets);
             }
@@ -149,17 +149,14 @@ impl HoverContent<'_> {
             merge_line(&mut self.definitions, line, release);
         }
 
-        let source = config.document.source();
+        let source = config.client.source();
         let file = if self.document.is_same_file(source) {
             String::new()
         } else {
             format!(" in {}", source.file_name())
         };
-        let label = if config.document.declared().is_some() {
-            config.document.title()
-        } else {
-            config.document.label()
-        };
+        let label =
+            if config.client.declared().is_some() { config.client.title() } else { config.client.label() };
         let label = label.map(|label| format!(" ({label})")).unwrap_or_default();
 
         for HoverValue { info, client, value, origin } in resolved {
@@ -207,7 +204,7 @@ fn resolve_framework_key(
     target: &HoverTarget<'_>,
     version: Version,
 ) -> Option<HoverValue> {
-    let entry = config.document.last(target.key)?;
+    let entry = config.client.last(target.key)?;
     let name = config.settings.explicit.iter().find(|setting| setting.by == SetBy::Entry(entry.index))?.key;
     let info = KeyInfo::framework_keys(config, version)
         .find(|info| info.name == name && KeyId::named(name).is_none())?;
@@ -226,7 +223,7 @@ fn resolve_framework_key(
 /// Resolves the client setting that `key` sets, or would set if nothing overrode it.
 fn resolve_client_key(client: &ClientOfFile<'_>, key: &str) -> Option<HoverValue> {
     let effective = &client.runs.first()?.effective;
-    let has_key = |entry: usize| client.document.entry(entry).key == key;
+    let has_key = |entry: usize| client.configured.entry(entry).key == key;
     let settings = || effective.settings.iter();
     let setting = settings()
         .find(|setting| matches!(setting.by, Some(SetBy::Entry(entry)) if has_key(entry)))

@@ -43,28 +43,27 @@ pub(crate) struct FamilyHints<'a> {
 }
 
 impl FamilyHints<'_> {
-    /// Returns a copy of the document with a part for each non-Java client, or `None` if it has no such
+    /// Returns a copy of the file with a part for each non-Java client, or `None` if it has no such
     /// client.
     pub(crate) fn apply(
         &self,
-        document: &ParsedFile,
+        file: &ParsedFile,
         mut finish: impl FnMut(&mut LayeredClient),
     ) -> Option<ParsedFile> {
         if self.role.is_some_and(|role| !Kind::Role(role).is_client()) {
             return None;
         }
 
-        let is_nested =
-            matches!(document.syntax(), Syntax::Json | Syntax::Yaml) && !document.whole().is_part();
+        let is_nested = matches!(file.syntax(), Syntax::Json | Syntax::Yaml) && !file.whole().is_part();
         let mut clients = if is_nested {
-            self.clients_in_nested_document(document)
-        } else if document.parts().is_empty() {
-            self.clients_in_flat_document(document.whole())
+            self.clients_in_nested_document(file)
+        } else if file.parts().is_empty() {
+            self.clients_in_flat_document(file.whole())
         } else {
             Vec::new()
         };
         let mut replacements: Vec<Vec<LayeredClient>> =
-            document.parts().iter().map(|part| self.clients_in_flat_document(part)).collect();
+            file.parts().iter().map(|part| self.clients_in_flat_document(part)).collect();
         if clients.is_empty() && replacements.iter().all(Vec::is_empty) {
             return None;
         }
@@ -76,7 +75,7 @@ impl FamilyHints<'_> {
         }
 
         // Parts refer to each other by index, so each is replaced by exactly one.
-        let mut parts = document.parts().to_vec();
+        let mut parts = file.parts().to_vec();
         for (part, replacements) in parts.iter_mut().zip(replacements) {
             let mut replacements = replacements.into_iter();
             if let Some(first) = replacements.next() {
@@ -84,41 +83,41 @@ impl FamilyHints<'_> {
             }
             clients.extend(replacements);
         }
-        Some(attach(document.with_parts(parts), clients))
+        Some(attach(file.with_parts(parts), clients))
     }
 
-    /// Finds the non-Java clients in a properties or INI file, or in a sub-document whose client kind is
+    /// Finds the non-Java clients in a properties or INI file, or in a part whose client kind is
     /// unknown.
-    fn clients_in_flat_document(&self, document: &Client) -> Vec<LayeredClient> {
-        let is_plain = document.client_kind().is_none()
-            && document.declared().is_none()
-            && document.layered().is_none_or(LayeredClient::is_plain);
+    fn clients_in_flat_document(&self, client: &Client) -> Vec<LayeredClient> {
+        let is_plain = client.client_kind().is_none()
+            && client.declared().is_none()
+            && client.layered().is_none_or(LayeredClient::is_plain);
         if !is_plain {
             return Vec::new();
         }
 
-        match self.detect_library(document) {
+        match self.detect_library(client) {
             None => Vec::new(),
-            Some(ClientLibrary::Kcat) => vec![kcat::client(document)],
+            Some(ClientLibrary::Kcat) => vec![kcat::client(client)],
             Some(library) => {
-                let mut sections = Section::from_ini(document);
+                let mut sections = Section::from_ini(client);
                 if sections.len() > 1 {
                     sections.retain(|section| configures_client(section, library.family()));
-                } else if self.is_complete && !is_ini(document) {
-                    sections = vec![Section::from_whole_file(document)];
+                } else if self.is_complete && !is_ini(client) {
+                    sections = vec![Section::from_whole_file(client)];
                 }
                 sections.iter().map(|section| self.build_client(section, library)).collect()
             }
         }
     }
 
-    fn detect_library(&self, document: &Client) -> Option<ClientLibrary> {
-        let keys = || document.entries().map(|entry| entry.key);
-        let is_forced = self.is_named && self.role.is_some() && document.gaps().is_empty();
+    fn detect_library(&self, client: &Client) -> Option<ClientLibrary> {
+        let keys = || client.entries().map(|entry| entry.key);
+        let is_forced = self.is_named && self.role.is_some() && client.gaps().is_empty();
         let is_ini_of =
-            |family| is_ini(document) && configures_client(&Section::from_whole_file(document), family);
+            |family| is_ini(client) && configures_client(&Section::from_whole_file(client), family);
         let java_sections = || {
-            (has_separate_sections(document) && is_plain_client(&classify_client(document)))
+            (has_separate_sections(client) && is_plain_client(&classify_client(client)))
                 .then_some(ClientLibrary::Java)
         };
 
@@ -126,14 +125,14 @@ impl FamilyHints<'_> {
         match self.requested {
             Some(Family::Java) => return java_sections(),
             Some(Family::Librdkafka) | None
-                if kcat::is_config_name(document.file_name()) && keys().any(is_librdkafka_property) =>
+                if kcat::is_config_name(client.file_name()) && keys().any(is_librdkafka_property) =>
             {
                 return Some(ClientLibrary::Kcat);
             }
             Some(family) if is_forced || is_ini_of(family) => return Some(family.into()),
             Some(family) => {
-                let has_keys = configures_client(&Section::from_whole_file(document), family);
-                let classification = classify_client(document);
+                let has_keys = configures_client(&Section::from_whole_file(client), family);
+                let classification = classify_client(client);
                 let is_open = has_keys && classification.kind == Kind::NotKafka && self.is_named;
                 return (is_open || is_plain_client(&classification)).then_some(family.into());
             }
@@ -143,12 +142,12 @@ impl FamilyHints<'_> {
         // Otherwise the evidence is the file's name, its keys and the project's dependencies.
         let has_librdkafka_key = keys().any(is_librdkafka_only_key);
         let has_java_key = || keys().any(is_java_only_key);
-        let has_rdkafka_name = mentions_rdkafka(document.file_name());
+        let has_rdkafka_name = mentions_rdkafka(client.file_name());
         if is_ini_of(Family::Librdkafka) {
             let is_certain = has_librdkafka_key || has_rdkafka_name;
             return if is_certain {
                 Some(ClientLibrary::Librdkafka)
-            } else if !document.entries().any(needs_java) || (!self.uses_java && (self.uses_librdkafka)()) {
+            } else if !client.entries().any(needs_java) || (!self.uses_java && (self.uses_librdkafka)()) {
                 Some(ClientLibrary::LibrdkafkaOrJava)
             } else {
                 java_sections()
@@ -159,7 +158,7 @@ impl FamilyHints<'_> {
         if !(has_librdkafka_key || has_rdkafka_name || is_likely) {
             return java_sections();
         }
-        let classification = classify_client(document);
+        let classification = classify_client(client);
         if !is_plain_client(&classification) {
             return None;
         }
@@ -173,34 +172,33 @@ impl FamilyHints<'_> {
         (is_likely && !has_java_key() && !classification.is_scala).then_some(ClientLibrary::LibrdkafkaOrJava)
     }
 
-    fn clients_in_nested_document(&self, document: &ParsedFile) -> Vec<LayeredClient> {
-        let is_dotnet = dotnet::is_appsettings_name(document.whole().file_name());
+    fn clients_in_nested_document(&self, file: &ParsedFile) -> Vec<LayeredClient> {
+        let is_dotnet = dotnet::is_appsettings_name(file.whole().file_name());
         let is_candidate = || {
-            may_configure_librdkafka(document.whole())
-                && document.parts().iter().all(|part| part.layered().is_none_or(LayeredClient::is_plain))
-                && !document.document().has_parse_error()
+            may_configure_librdkafka(file.whole())
+                && file.parts().iter().all(|part| part.layered().is_none_or(LayeredClient::is_plain))
+                && !file.document().has_parse_error()
         };
         if !is_dotnet && (self.requested == Some(Family::Java) || !is_candidate()) {
             return Vec::new();
         }
 
-        let client =
-            |section: &Section<'_>| match self.detect_map_library(section, document.whole(), is_dotnet) {
-                Some(library) => Some(self.build_client(section, library)),
-                None if is_dotnet => dotnet::client(section),
-                None => None,
-            };
-        Section::from_maps(document).iter().filter_map(client).collect()
+        let client = |section: &Section<'_>| match self.detect_map_library(section, file.whole(), is_dotnet) {
+            Some(library) => Some(self.build_client(section, library)),
+            None if is_dotnet => dotnet::client(section),
+            None => None,
+        };
+        Section::from_maps(file).iter().filter_map(client).collect()
     }
 
     fn detect_map_library(
         &self,
         section: &Section<'_>,
-        document: &Client,
+        client: &Client,
         is_dotnet: bool,
     ) -> Option<ClientLibrary> {
         let count = |test: fn(&str) -> bool| section.keys().filter(|key| test(key)).count();
-        let has_rdkafka_name = mentions_rdkafka(section.name) || mentions_rdkafka(document.file_name());
+        let has_rdkafka_name = mentions_rdkafka(section.name) || mentions_rdkafka(client.file_name());
         let is_indicated = is_dotnet || has_rdkafka_name || self.requested == Some(Family::Librdkafka);
         let is_java = count(is_java_only_key) > 0;
         match count(is_librdkafka_property) {
@@ -224,23 +222,23 @@ impl FamilyHints<'_> {
 
 /// Whether a properties file looks like librdkafka configuration only because of its keys, not its name or
 /// format.
-pub(crate) fn is_librdkafka_by_keys_alone(document: &ParsedFile, classification: &Classification) -> bool {
-    let name = document.whole().file_name();
+pub(crate) fn is_librdkafka_by_keys_alone(file: &ParsedFile, classification: &Classification) -> bool {
+    let name = file.whole().file_name();
     classification.kind == Kind::Dialect(Dialect::Librdkafka)
-        && document.syntax() == Syntax::Properties
-        && document.parts().is_empty()
-        && !(mentions_rdkafka(name) || kcat::is_config_name(name) || is_ini(document.whole()))
+        && file.syntax() == Syntax::Properties
+        && file.parts().is_empty()
+        && !(mentions_rdkafka(name) || kcat::is_config_name(name) || is_ini(file.whole()))
 }
 
 fn mentions_rdkafka(name: &str) -> bool {
     name.to_ascii_lowercase().contains("rdkafka")
 }
 
-/// Whether the document could configure librdkafka. This cheap test rules out most files before any look-up.
-pub(crate) fn may_configure_librdkafka(document: &Client) -> bool {
-    let is_dotnet = dotnet::is_appsettings_name(document.file_name());
-    document.entries().any(|entry| {
-        is_dotnet || document.source().borrowed_text(entry.key_span).is_some_and(is_librdkafka_property)
+/// Whether the entries could configure librdkafka. This cheap test rules out most files before any look-up.
+pub(crate) fn may_configure_librdkafka(client: &Client) -> bool {
+    let is_dotnet = dotnet::is_appsettings_name(client.file_name());
+    client.entries().any(|entry| {
+        is_dotnet || client.source().borrowed_text(entry.key_span).is_some_and(is_librdkafka_property)
     })
 }
 
@@ -255,18 +253,18 @@ fn configures_client(section: &Section<'_>, family: Family) -> bool {
     section.keys().any(|key| !is_generic(key) && KeyId::named_in(family, key).is_some())
 }
 
-fn is_ini(document: &Client) -> bool {
-    has_extension(document, "ini")
-        || (has_separate_sections(document) && is_plain_client(&classify_client(document)))
+fn is_ini(client: &Client) -> bool {
+    has_extension(client, "ini")
+        || (has_separate_sections(client) && is_plain_client(&classify_client(client)))
 }
 
 /// Whether the file has sections that are read separately. Java merges the sections of a `.properties` file.
-fn has_separate_sections(document: &Client) -> bool {
-    !has_extension(document, "properties") && has_sections(document.entries().map(|entry| entry.written()))
+fn has_separate_sections(client: &Client) -> bool {
+    !has_extension(client, "properties") && has_sections(client.entries().map(|entry| entry.written()))
 }
 
-fn has_extension(document: &Client, extension: &str) -> bool {
-    document.file_name().split('.').skip(1).any(|segment| segment.eq_ignore_ascii_case(extension))
+fn has_extension(client: &Client, extension: &str) -> bool {
+    client.file_name().split('.').skip(1).any(|segment| segment.eq_ignore_ascii_case(extension))
 }
 
 /// Whether `key` is a librdkafka property. Names without a dot are too common to count.

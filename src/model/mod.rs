@@ -1,4 +1,4 @@
-//! The client model: which clients a document configures, and the values they run with.
+//! The client model: which clients a file configures, and the values they run with.
 
 pub mod classify;
 pub mod effective;

@@ -15,13 +15,13 @@ use crate::{
 /// Redacts secrets in one client's keys. The document is scanned for secrets lazily, at the first key that no
 /// library defines.
 pub(super) struct KeyFilter<'a> {
-    document: &'a Client,
+    client: &'a Client,
     secrets: OnceCell<Secrets>,
 }
 
 impl<'a> KeyFilter<'a> {
-    pub(super) fn new(document: &'a Client) -> Self {
-        Self { document, secrets: OnceCell::new() }
+    pub(super) fn new(configured: &'a Client) -> Self {
+        Self { client: configured, secrets: OnceCell::new() }
     }
 
     /// Returns a key, or a key prefix, with secrets hidden.
@@ -29,7 +29,7 @@ impl<'a> KeyFilter<'a> {
         if is_known(key) {
             return key.to_owned();
         }
-        self.secrets.get_or_init(|| Secrets::of_client(self.document)).scrub(key).into_owned()
+        self.secrets.get_or_init(|| Secrets::of_client(self.client)).scrub(key).into_owned()
     }
 
     /// Returns the key that prevents the client from starting, with secrets hidden.
@@ -38,7 +38,7 @@ impl<'a> KeyFilter<'a> {
     /// document omits malformed lines.
     pub(super) fn refusal_key(&self, effective: &Effective<'_>, refusal: &Refusal) -> Option<String> {
         let key = effective.refusal_key(refusal)?;
-        let source = self.document.source();
+        let source = self.client.source();
         Some(if is_known(key) || is_source_code(source.file_name()) {
             self.redact_key(key)
         } else {

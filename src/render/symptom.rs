@@ -136,7 +136,7 @@ pub(crate) fn write_library_names(
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let parts = report.files.iter().flat_map(|file| file.document.parts());
+    let parts = report.files.iter().flat_map(|file| file.parsed.parts());
     let families: Vec<_> = parts.map(Client::family).collect();
     let lines =
         Family::ALL.iter().filter(|family| family.is_go() && families.contains(family)).flat_map(|family| {
@@ -172,9 +172,9 @@ pub(crate) fn write_section(
 /// Returns the location and text of each line that sets one of `names`, whether or not a client reads it.
 pub(crate) fn written_settings(names: &[String], report: &Report) -> Vec<(String, String)> {
     let mut lines = Vec::new();
-    for document in report.files.iter().map(|file| &*file.document) {
-        let secrets = Secrets::of(document);
-        for entry in document.parts().iter().chain([document.whole()]).flat_map(Client::entries) {
+    for parsed in report.files.iter().map(|file| &*file.parsed) {
+        let secrets = Secrets::of(parsed);
+        for entry in parsed.parts().iter().chain([parsed.whole()]).flat_map(Client::entries) {
             let matches = |key: &&String| is_spelling_of(entry.key, key);
             let Some(key) = names.iter().find(matches) else {
                 continue;

@@ -68,7 +68,7 @@ pub(super) fn run(file: &PastedFile) -> Result<CheckedFile, Box<dyn Error>> {
     )?;
 
     let (family, clients, effective_json) = file.with_clients(&file.release, |clients| {
-        let family = clients.first().map(|client| client.document.family());
+        let family = clients.first().map(|client| client.configured.family());
         let values = producers_first(&clients).filter_map(ClientValues::of).collect();
         let report = EffectiveReport { clients: clients.into_iter(), keys: None };
         (family, values, capture(|out| EffectiveFormat::Json.write(report, TextStyle::default(), out)))
@@ -86,7 +86,7 @@ pub(super) fn run(file: &PastedFile) -> Result<CheckedFile, Box<dyn Error>> {
         simulate_json: capture(|out| write_json(&simulation, out))?,
         remarks: notices,
         explanations: rules.map(|rule| (rule.id, rule.why)).collect(),
-        guarantees: files.iter().flat_map(|(task, document)| guarantees::list(task, document)).collect(),
+        guarantees: files.iter().flat_map(|(task, parsed)| guarantees::list(task, parsed)).collect(),
         clients,
         strips: file.with_clients(&all_releases, |clients| {
             producers_first(&clients).map(ReleaseStrip::of).collect()
@@ -123,9 +123,9 @@ impl PastedFile {
     ) -> Result<T, lint::Error> {
         let files = self.prepare_input(releases)?.read(&mut NoNotices);
         let mut configs = Vec::new();
-        for (task, document) in &files {
-            for config in ClientConfig::all(document, &task.classify(document), task.applied.complete) {
-                configs.push((task.applied.releases_for(config.document).clients, config));
+        for (task, parsed) in &files {
+            for config in ClientConfig::all(parsed, &task.classify(parsed), task.applied.complete) {
+                configs.push((task.applied.releases_for(config.client).clients, config));
             }
         }
         let clients =

@@ -23,7 +23,7 @@ static REAL: LazyLock<Finding> = LazyLock::new(|| real_report().findings.remove(
 /// Returns a producer's file with these contents.
 pub(crate) fn file(source: Source, clients: VersionSet) -> ReportedFile {
     let mut file = real_report().files[FileId(0)].clone();
-    file.document = read(source).into();
+    file.parsed = read(source).into();
     file.role_because = String::new();
     file.clients = clients;
     file.client_because = "".into();

@@ -151,7 +151,7 @@ fn fix_removes_unused_suppressions() {
         let document = Arc::new(read(source(expand_aliases(before))));
         let settled = fix_until_stable(&document, &lint(&document), FixLevel::Safe, lint);
         assert_eq!(
-            String::from_utf8_lossy(settled.document.source().bytes()),
+            String::from_utf8_lossy(settled.parsed.source().bytes()),
             expand_aliases(after),
             "{before}"
         );

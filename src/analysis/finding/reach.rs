@@ -69,14 +69,14 @@ impl AffectedClients {
     pub(crate) fn of<'a>(clients: impl Iterator<Item = &'a Client>) -> Self {
         let mut reach = Self::default();
         let mut needs_profile = true;
-        for document in clients {
-            needs_profile &= document.profile().is_some();
-            reach.profiles.extend(document.profile().iter().flat_map(|list| list.split(',')).map(Into::into));
+        for client in clients {
+            needs_profile &= client.profile().is_some();
+            reach.profiles.extend(client.profile().iter().flat_map(|list| list.split(',')).map(Into::into));
 
-            let Some(client) = document.layered() else { continue };
-            reach.profiles.extend(client.application.profiles.active.iter().cloned());
-            reach.except_profiles.extend(client.application.profiles.known.iter().cloned());
-            if let Some(declared) = &client.declared {
+            let Some(layered) = client.layered() else { continue };
+            reach.profiles.extend(layered.application.profiles.active.iter().cloned());
+            reach.except_profiles.extend(layered.application.profiles.known.iter().cloned());
+            if let Some(declared) = &layered.declared {
                 let name = declared.full_name();
                 reach.declared.extend(declared.instances());
 
@@ -93,7 +93,7 @@ impl AffectedClients {
                     reach.declared_everywhere.insert(name);
                 }
             }
-            reach.functions.extend(creating_function(document).map(Into::into));
+            reach.functions.extend(creating_function(client).map(Into::into));
         }
 
         // A scope lists either the profiles that it is limited to, or those that it excepts.

@@ -36,7 +36,7 @@ const MAX_ROUNDS: usize = 100;
 #[non_exhaustive]
 pub struct FixedDocument {
     /// The final document, which is the original if nothing was fixed.
-    pub document: Arc<ParsedFile>,
+    pub parsed: Arc<ParsedFile>,
     /// The rules whose fixes were applied, one for each fix.
     pub applied: Vec<&'static str>,
     /// The rules whose fixes undo each other. If there are any, the document is unchanged.
@@ -46,13 +46,13 @@ pub struct FixedDocument {
 /// Applies the fixes of `findings` to a document, whose id must be `FileId(0)`, and lints it again until no
 /// fix is left. If a fix would change an unrelated setting, the document is returned unchanged.
 pub fn fix_until_stable(
-    document: &Arc<ParsedFile>,
+    file: &Arc<ParsedFile>,
     findings: &[Finding],
     level: FixLevel,
     lint: impl FnMut(&ParsedFile) -> Vec<Finding>,
 ) -> FixedDocument {
-    try_fix_until_stable(document, findings, level, lint).unwrap_or_else(|_| FixedDocument {
-        document: Arc::clone(document),
+    try_fix_until_stable(file, findings, level, lint).unwrap_or_else(|_| FixedDocument {
+        parsed: Arc::clone(file),
         applied: Vec::new(),
         circular: Vec::new(),
     })
@@ -60,19 +60,19 @@ pub fn fix_until_stable(
 
 /// Like [`fix_until_stable`], but returns the reason if the fixes were rejected.
 pub(crate) fn try_fix_until_stable(
-    document: &Arc<ParsedFile>,
+    original: &Arc<ParsedFile>,
     findings: &[Finding],
     level: FixLevel,
     mut lint: impl FnMut(&ParsedFile) -> Vec<Finding>,
 ) -> Result<FixedDocument, SideEffect> {
     let mut findings = Cow::Borrowed(findings);
-    let mut current = Arc::clone(document);
+    let mut current = Arc::clone(original);
     let mut applied = Vec::new();
 
-    let mut round = apply(&findings, level, |_| document.source());
+    let mut round = apply(&findings, level, |_| original.source());
     for _ in 0..MAX_ROUNDS {
         let Some((file, bytes)) = round.changed.pop() else { break };
-        let next = reader::read(Source::new(document.source().name(), bytes));
+        let next = reader::read(Source::new(original.source().name(), bytes));
         verify_fixes(&current, &next, file, &findings, level)?;
 
         current = Arc::new(next);
@@ -81,13 +81,13 @@ pub(crate) fn try_fix_until_stable(
         round = apply(&findings, level, |_| current.source());
     }
     if round.changed.is_empty() {
-        return Ok(FixedDocument { document: current, applied, circular: Vec::new() });
+        return Ok(FixedDocument { parsed: current, applied, circular: Vec::new() });
     }
 
     // Fixes are left after the last round, so they are assumed to undo each other.
     round.applied.sort_unstable();
     round.applied.dedup();
-    Ok(FixedDocument { document: Arc::clone(document), applied: Vec::new(), circular: round.applied })
+    Ok(FixedDocument { parsed: Arc::clone(original), applied: Vec::new(), circular: round.applied })
 }
 
 #[cfg(test)]
@@ -98,13 +98,13 @@ mod tests {
     /// Fixes `text` with a fake linter that replaces the whole file with the result of `replacement`, if
     /// there is one.
     fn fix_with(text: &str, replacement: impl Fn(&str) -> Option<&'static str>) -> FixedDocument {
-        let lint = |document: &ParsedFile| {
-            let text = document.source().text(Span::new(0, document.source().bytes().len()));
+        let lint = |file: &ParsedFile| {
+            let text = file.source().text(Span::new(0, file.source().bytes().len()));
             let edit = |new| finding("r", true, &[(0..text.len(), new)]);
             replacement(&text).map(edit).into_iter().collect::<Vec<_>>()
         };
-        let document = Arc::new(reader::read(Source::new("a.properties", text.as_bytes().to_vec())));
-        fix_until_stable(&document, &lint(&document), FixLevel::Safe, lint)
+        let file = Arc::new(reader::read(Source::new("a.properties", text.as_bytes().to_vec())));
+        fix_until_stable(&file, &lint(&file), FixLevel::Safe, lint)
     }
 
     #[test]
@@ -115,14 +115,14 @@ mod tests {
             _ => None,
         };
         let fixed = fix_with("a", chain);
-        assert_eq!((fixed.document.source().bytes(), fixed.applied.len()), (&b"c"[..], 2));
+        assert_eq!((fixed.parsed.source().bytes(), fixed.applied.len()), (&b"c"[..], 2));
         assert!(fix_with("c", chain).applied.is_empty());
     }
 
     #[test]
     fn fixes_that_undo_each_other_change_nothing() {
         let fixed = fix_with("a", |text| Some(if text == "a" { "b" } else { "a" }));
-        assert_eq!((fixed.document.source().bytes(), fixed.circular), (&b"a"[..], vec!["r"]));
+        assert_eq!((fixed.parsed.source().bytes(), fixed.circular), (&b"a"[..], vec!["r"]));
         assert!(fixed.applied.is_empty());
     }
 }

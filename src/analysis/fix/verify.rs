@@ -74,7 +74,7 @@ pub(crate) fn verify(
     compare_settings(before, after, edits, reported).or_else(|_| {
         // The two documents may have been parsed with different neighbouring files, so retry with each in
         // isolation.
-        let [before, after] = [before, after].map(|document| reader::read(document.source().clone()));
+        let [before, after] = [before, after].map(|file| reader::read(file.source().clone()));
         compare_settings(&before, &after, edits, reported)
     })
 }
@@ -168,8 +168,8 @@ fn consume_matching_entry<'a>(counts: &mut HashMap<RawKeyValue<'a>, usize>, entr
     counts.get_mut(&raw_key_value(entry)).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
 }
 
-fn is_invalid(document: &ParsedFile) -> bool {
-    document.document().malformed().is_some() || document.document().has_parse_error()
+fn is_invalid(file: &ParsedFile) -> bool {
+    file.document().malformed().is_some() || file.document().has_parse_error()
 }
 
 /// The spans of a file that edits are allowed to change.
@@ -179,10 +179,10 @@ struct EditTargets {
 }
 
 impl EditTargets {
-    fn new(document: &ParsedFile, spans: impl Iterator<Item = Span>) -> Self {
+    fn new(file: &ParsedFile, spans: impl Iterator<Item = Span>) -> Self {
         let mut spans: Vec<Span> = spans.collect();
         // Restoring a line continuation merges the stray lines after it into the value.
-        for part in std::iter::once(document.whole()).chain(document.parts()) {
+        for part in std::iter::once(file.whole()).chain(file.parts()) {
             for problem in part.problems(&|_| false) {
                 let lines = match problem.kind {
                     SyntaxKind::LostContinuation { .. } | SyntaxKind::MissingContinuation { .. } => 1,

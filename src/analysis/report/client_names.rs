@@ -15,7 +15,7 @@ pub(super) struct ClientNames<'a> {
 
 impl<'a> ClientNames<'a> {
     pub(super) fn of(report: &'a Report) -> Self {
-        let parts = || report.files.iter().flat_map(|file| file.document.parts());
+        let parts = || report.files.iter().flat_map(|file| file.parsed.parts());
 
         let mut by_file = HashMap::<_, HashSet<_>>::new();
         for part in parts() {

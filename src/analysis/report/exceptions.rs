@@ -32,6 +32,6 @@ impl Report {
         if !self.file(file).allows_comments {
             return Vec::new();
         }
-        suppress::add(file, self.file(file).document.document(), findings, reason)
+        suppress::add(file, self.file(file).parsed.document(), findings, reason)
     }
 }

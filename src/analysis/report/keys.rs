@@ -34,12 +34,12 @@ impl<'a> Values<'a> {
         finding: &Finding,
         mut render: impl FnMut(&str, &str) -> String,
     ) -> Vec<(String, Option<String>)> {
-        let document = &self.report.file(finding.file).document;
-        let flagged = finding.span.and_then(|span| document.document().entry_at(span.start));
+        let file = &self.report.file(finding.file).parsed;
+        let flagged = finding.span.and_then(|span| file.document().entry_at(span.start));
         let mut value = |key: &String| {
             let entry = flagged
                 .filter(|entry| entry.raw_key() == key)
-                .or_else(|| document.document().last_by_raw_key(key))?;
+                .or_else(|| file.document().last_by_raw_key(key))?;
             Some(self.render_value(finding.file, entry, key, &mut render))
         };
         finding.keys.iter().map(|key| (key.clone(), value(key))).collect()

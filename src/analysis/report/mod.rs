@@ -119,7 +119,7 @@ impl NotChecked {
 #[non_exhaustive]
 pub struct ReportedFile {
     /// The parsed file.
-    pub document: Arc<ParsedFile>,
+    pub parsed: Arc<ParsedFile>,
     /// The kind of configuration in the file, as named in JSON output.
     pub role: &'static str,
     /// The roles of the clients or the framework that read the file.
@@ -139,13 +139,13 @@ pub struct ReportedFile {
 impl ReportedFile {
     /// Creates the record of a file that is checked against a single release.
     pub(crate) fn new(
-        document: &Arc<ParsedFile>,
+        file: &Arc<ParsedFile>,
         classification: &Classification,
         release: Version,
         client_because: &Arc<str>,
     ) -> Self {
         Self {
-            document: Arc::clone(document),
+            parsed: Arc::clone(file),
             role: classification.kind.name(),
             roles: classification.roles(),
             role_because: classification.because.clone(),
@@ -158,7 +158,7 @@ impl ReportedFile {
 
     /// Returns the source text of the file.
     pub fn source(&self) -> &Source {
-        self.document.source()
+        self.parsed.source()
     }
 }
 

@@ -51,7 +51,7 @@ impl<'a> SecretsCache<'a> {
 
     /// Whether the text of an edit could contain a secret, or a value that is not on the allow list.
     pub(crate) fn could_reveal(&mut self, edit: &Edit) -> bool {
-        let entry = self.report.file(edit.file).document.whole().entry_at(edit.span.start);
+        let entry = self.report.file(edit.file).parsed.whole().entry_at(edit.span.start);
         let rewrites_private_value = entry.is_some_and(|entry| {
             !edit.span.is_empty()
                 && edit.span.end > entry.value_span.start
@@ -69,7 +69,7 @@ impl<'a> SecretsCache<'a> {
         if self.by_file.len() == MAX_CACHED_FILES && !self.by_file.contains_key(&id) {
             self.by_file.clear();
         }
-        self.by_file.entry(id).or_insert_with(|| Secrets::of(&self.report.file(id).document))
+        self.by_file.entry(id).or_insert_with(|| Secrets::of(&self.report.file(id).parsed))
     }
 }
 
@@ -78,20 +78,17 @@ pub(super) const MAX_CACHED_FILES: usize = 64;
 
 impl Secrets {
     /// Finds the secrets in a file, including its comments.
-    pub fn of(document: &ParsedFile) -> Self {
+    pub fn of(file: &ParsedFile) -> Self {
         let mut secrets = Self::default();
-        if document
-            .whole()
-            .decoded_as_utf16()
-            .is_some_and(|decoded| !Self::of(&decoded.into()).spans.is_empty())
+        if file.whole().decoded_as_utf16().is_some_and(|decoded| !Self::of(&decoded.into()).spans.is_empty())
         {
             // Offsets in the decoded UTF-16 text do not map to the file's bytes, so hide the whole file.
-            secrets.spans.push(Span::new(0, document.source().bytes().len()));
+            secrets.spans.push(Span::new(0, file.source().bytes().len()));
             return secrets;
         }
-        secrets.scan_entries(document);
-        for comment in document.whole().comments() {
-            secrets.scan_comment(document.source(), comment.span);
+        secrets.scan_entries(file);
+        for comment in file.whole().comments() {
+            secrets.scan_comment(file.source(), comment.span);
         }
         Span::merge_overlapping(&mut secrets.spans);
         secrets.matcher.build_index();
@@ -158,15 +155,15 @@ impl Secrets {
         }
     }
 
-    fn scan_entries(&mut self, document: &ParsedFile) {
-        let is_code = is_source_code(document.source().file_name());
-        if !is_code && document.syntax() == Syntax::Properties {
-            self.scan_stray_lines(document);
-            self.scan_broken_logins(document);
+    fn scan_entries(&mut self, file: &ParsedFile) {
+        let is_code = is_source_code(file.source().file_name());
+        if !is_code && file.syntax() == Syntax::Properties {
+            self.scan_stray_lines(file);
+            self.scan_broken_logins(file);
         }
 
         let mut referenced = HashSet::new();
-        for entry in all_entries(document) {
+        for entry in all_entries(file) {
             self.scan_joined_lines(entry);
             self.scan_tagged_value(entry);
             if is_key_material(entry) {
@@ -199,22 +196,22 @@ impl Secrets {
         }
 
         // A value that a secret refers to with a placeholder is a secret too.
-        for entry in document.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
+        for entry in file.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
             self.add(entry.value_span, entry.marked_value());
         }
     }
 
     /// Marks the continuation lines of a multi-line secret, such as a pasted PEM key, which the parser reads
     /// as further keys.
-    fn scan_stray_lines(&mut self, document: &ParsedFile) {
+    fn scan_stray_lines(&mut self, file: &ParsedFile) {
         // Most files have no line that could continue a secret.
-        if document.whole().entries().all(is_plain_setting) {
+        if file.whole().entries().all(is_plain_setting) {
             return;
         }
 
         let mut follows_secret = false;
         let mut is_unfinished = false;
-        for entry in document.whole().entries() {
+        for entry in file.whole().entries() {
             let is_known = || KeyId::named_in_any_family(entry.key).next().is_some();
             let is_setting_without_sign = || {
                 has_setting_name(entry)
@@ -239,8 +236,8 @@ impl Secrets {
     }
 
     /// Marks the line after a login that ends inside quotes. The parser reads the rest of the password as a key.
-    fn scan_broken_logins(&mut self, document: &ParsedFile) {
-        for (entry, next) in document.whole().entries().zip(document.whole().entries().skip(1)) {
+    fn scan_broken_logins(&mut self, file: &ParsedFile) {
+        for (entry, next) in file.whole().entries().zip(file.whole().entries().skip(1)) {
             let is_login = entry.key.contains("jaas") || is_jaas_word(entry.key);
             let ends_in_quotes = || entry.marked_value().matches('"').count() % 2 == 1;
             if is_login && ends_in_quotes() && !is_jaas_word(next.key) && KeyId::named(next.key).is_none() {
@@ -334,13 +331,13 @@ impl Secrets {
 
 /// Returns the entries of a file as they are spelt in it, followed by the entries that its clients receive
 /// with a different key or value.
-pub(super) fn all_entries(document: &ParsedFile) -> impl Iterator<Item = ClientEntry<'_>> {
+pub(super) fn all_entries(file: &ParsedFile) -> impl Iterator<Item = ClientEntry<'_>> {
     let is_renamed = |entry: &ClientEntry<'_>| {
-        let raw = document.whole().entry_at(entry.key_span.start);
+        let raw = file.whole().entry_at(entry.key_span.start);
         raw.is_none_or(|raw| (raw.key, raw.marked_value()) != (entry.key, entry.marked_value()))
     };
-    let parts = document.parts().iter().filter(|part| part.source().name() == document.source().name());
-    document.whole().entries().chain(parts.flat_map(Client::entries).filter(is_renamed))
+    let parts = file.parts().iter().filter(|part| part.source().name() == file.source().name());
+    file.whole().entries().chain(parts.flat_map(Client::entries).filter(is_renamed))
 }
 
 /// Returns the names referenced by the `${name}` and `${name:default}` placeholders in an entry's value.

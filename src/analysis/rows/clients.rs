@@ -125,45 +125,45 @@ pub(crate) struct PlaceholderDefault {
 
 impl ListedClient {
     pub(crate) fn unresolved(
-        document: &Client,
+        client: &Client,
         span: Option<Span>,
         reason: String,
         evidence: EvidenceLevel,
     ) -> Self {
-        Self { unread: Some(reason), ..Self::new(document, span, evidence) }
+        Self { unread: Some(reason), ..Self::new(client, span, evidence) }
     }
 
-    pub(super) fn new(document: &Client, span: Option<Span>, evidence: EvidenceLevel) -> Self {
-        let profiles = document.layered().map(|client| client.application.profiles.active.clone());
+    pub(super) fn new(client: &Client, span: Option<Span>, evidence: EvidenceLevel) -> Self {
+        let profiles = client.layered().map(|layered| layered.application.profiles.active.clone());
         Self {
-            identity: Arc::clone(document.identity()),
+            identity: Arc::clone(client.identity()),
             keys: Vec::new(),
             inner: None,
-            environments: document.identity().environments.clone(),
-            is_deployment: document.layered().is_some_and(|client| client.deployment.module.is_some()),
-            path: document.source().name().into(),
+            environments: client.identity().environments.clone(),
+            is_deployment: client.layered().is_some_and(|layered| layered.deployment.module.is_some()),
+            path: client.source().name().into(),
             former_path: None,
             is_redundant: false,
             replacement: None,
-            is_default_launch: document
+            is_default_launch: client
                 .layered()
-                .is_some_and(|client| client.application.profiles.is_default_launch),
+                .is_some_and(|layered| layered.application.profiles.is_default_launch),
             part: 0,
-            application: document.layered().and_then(|client| client.application.id.clone()),
+            application: client.layered().and_then(|layered| layered.application.id.clone()),
             release_reason: Arc::default(),
             is_release_assumed: false,
             is_release_in_doubt: false,
             is_release_newer: false,
             span,
-            line: span.map(|span| document.source().line_at(span.start)),
-            name: document.layered().and_then(|client| client.name.clone()),
-            call: document.layered().and_then(|client| client.code.call.clone()),
-            profile: document.profile().unwrap_or_default().into(),
+            line: span.map(|span| client.source().line_at(span.start)),
+            name: client.layered().and_then(|layered| layered.name.clone()),
+            call: client.layered().and_then(|layered| layered.code.call.clone()),
+            profile: client.profile().unwrap_or_default().into(),
             profiles: profiles.unwrap_or_default(),
-            listeners: document.layered().map(|client| client.code.listeners.clone()).unwrap_or_default(),
+            listeners: client.layered().map(|layered| layered.code.listeners.clone()).unwrap_or_default(),
             settings_hash: None,
             distinctive_settings: Vec::new(),
-            workload: document.layered().and_then(|client| client.deployment.workload.clone()),
+            workload: client.layered().and_then(|layered| layered.deployment.workload.clone()),
             role: None,
             unread_role: None,
             is_outside_source: false,

@@ -65,7 +65,7 @@ impl DecidingLines {
     /// Collects the lines of `client`. `written` is the same client without its outside sources.
     pub(super) fn of(client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) -> Self {
         let effective = &client.effective;
-        let layered = client.document.layered();
+        let layered = client.configured.layered();
         let is_left_as_written = |guarantee: &DeliveryGuarantee| match written {
             Some(written) => is_left_to_code(*guarantee, written),
             None => is_left_to_code(*guarantee, client),
@@ -107,16 +107,16 @@ fn setting_lines(client: &ResolvedClient<'_>) -> Vec<SettingLine> {
         let entry = client.entry(*key)?;
         let line = SettingLine::new(key.name(), entry, effective.value(*key) != Some(&Value::Unknown))?;
         let value = if is_go { None } else { strong_value(*key) };
-        let remedy = value.map(|value| assignment(client.document, Some(entry), key.name(), value));
+        let remedy = value.map(|value| assignment(client.configured, Some(entry), key.name(), value));
         Some(SettingLine { remedy, ..line })
     });
 
-    let switch = client.inner.and_then(|_| client.document.last(STREAMS_SWITCH));
+    let switch = client.inner.and_then(|_| client.configured.last(STREAMS_SWITCH));
     let switch = switch.and_then(|entry| {
         let mode = ["exactly_once_v2", "exactly_once_beta", "exactly_once"]
             .into_iter()
             .find(|mode| entry.marked_value().starts_with(mode));
-        let remedy = mode.map(|mode| assignment(client.document, Some(entry), STREAMS_SWITCH, mode));
+        let remedy = mode.map(|mode| assignment(client.configured, Some(entry), STREAMS_SWITCH, mode));
         Some(SettingLine { remedy, ..SettingLine::new(STREAMS_SWITCH, entry, mode.is_some())? })
     });
     lines.chain(switch).collect()
@@ -124,7 +124,7 @@ fn setting_lines(client: &ResolvedClient<'_>) -> Vec<SettingLine> {
 
 /// Returns [`DecidingLines::weak`].
 fn weak_lines(client: &ResolvedClient<'_>) -> Vec<WeakLine> {
-    let Some(layered) = client.document.layered() else { return Vec::new() };
+    let Some(layered) = client.configured.layered() else { return Vec::new() };
 
     let caveats = layered.caveats.iter().filter(|caveat| {
         caveat.releases.contains(client.effective.version)
@@ -151,17 +151,17 @@ fn weak_lines(client: &ResolvedClient<'_>) -> Vec<WeakLine> {
 
 /// Returns [`DecidingLines::remedies`].
 fn remedies_without_code(client: &ResolvedClient<'_>) -> Vec<(&'static str, String)> {
-    let document = client.document;
-    let is_built_in_code = document.layered().is_some_and(|layered| layered.code.call.is_some());
+    let configured = client.configured;
+    let is_built_in_code = configured.layered().is_some_and(|layered| layered.code.call.is_some());
     if client.inner.is_some() || is_built_in_code {
         return Vec::new();
     }
 
-    let prefix = section_prefix(document, &client.effective);
+    let prefix = section_prefix(configured, &client.effective);
     let remedies = DeliveryGuarantee::for_role(client.effective.role).filter_map(|guarantee| {
         let key = guarantee.keys()[0];
         let name = format!("{prefix}{}", key.name());
-        Some((key.name(), assignment(document, None, &name, strong_value(key)?)))
+        Some((key.name(), assignment(configured, None, &name, strong_value(key)?)))
     });
     remedies.collect()
 }
@@ -184,14 +184,14 @@ fn conflicts_with_idempotence(client: &ResolvedClient<'_>) -> Vec<(&'static str,
         // Idempotence raises a default that conflicts with it.
         let Some(entry) = client.entry(key) else { continue };
         let value = effective.value_for_idempotence(key);
-        conflicts.push((key.name(), assignment(client.document, Some(entry), key.name(), value)));
+        conflicts.push((key.name(), assignment(client.configured, Some(entry), key.name(), value)));
     }
     conflicts
 }
 
 /// Whether a library, a caller or a map that code builds at run time may decide a guarantee.
 fn is_left_to_code(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) -> bool {
-    let Some(layered) = client.document.layered() else { return false };
+    let Some(layered) = client.configured.layered() else { return false };
     let is_code = |source: &Source| is_source_code(source.file_name());
     let is_unknown = |key: &&KeyId| client.effective.value(**key) == Some(&Value::Unknown);
     if let Some(entry) = guarantee.keys().iter().filter(is_unknown).find_map(|key| client.entry(*key)) {
@@ -210,7 +210,7 @@ fn is_left_to_code(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) ->
 /// Returns the entries with the ids by which brokers know a client.
 pub(super) fn id_entries<'a>(client: &'a ResolvedClient<'_>) -> impl Iterator<Item = ClientEntry<'a>> {
     ["application.id", "client.id", "group.id", "transactional.id"].into_iter().filter_map(|name| {
-        KeyId::named(name).and_then(|key| client.entry(key)).or_else(|| client.document.last(name))
+        KeyId::named(name).and_then(|key| client.entry(key)).or_else(|| client.configured.last(name))
     })
 }
 

@@ -25,14 +25,14 @@ impl DeliveryMode {
         if client.effective.role != Role::Producer && client.inner.is_none() {
             return Self::Unknown;
         }
-        if Host::of(client.document) == Some(Host::Flink) {
-            return client.document.layered().map_or(Self::Unknown, Self::of_sink);
+        if Host::of(client.configured) == Some(Host::Flink) {
+            return client.configured.layered().map_or(Self::Unknown, Self::of_sink);
         }
         if client.inner.is_none() {
             return Self::Unknown;
         }
 
-        let line = client.document.last(PROCESSING_GUARANTEE).filter(|entry| !entry.span().is_empty());
+        let line = client.configured.last(PROCESSING_GUARANTEE).filter(|entry| !entry.span().is_empty());
         let Some(line) = line else { return Self::Unset };
         match line.known_value().map(str::trim) {
             Some("exactly_once" | "exactly_once_beta" | "exactly_once_v2") => Self::ExactlyOnce(line.into()),

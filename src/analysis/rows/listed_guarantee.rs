@@ -74,8 +74,8 @@ impl ListedGuarantee {
             .deciding_overrides(Some(guarantee), &answer)
             .first()
             .map(|line| (&line.at.source, line.at.span));
-        let place =
-            overriding.or_else(|| Some(client.document.locate(client.document.entry(answer.entry?).span())));
+        let place = overriding
+            .or_else(|| Some(client.configured.locate(client.configured.entry(answer.entry?).span())));
         let location =
             place.map(|(source, span)| (source.name().to_owned(), span, source.line_at(span.start)));
         let lacking_on =

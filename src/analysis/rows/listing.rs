@@ -50,7 +50,7 @@ impl ListedClient {
     /// Fills in the fields that only [`RowDetail::Full`] has.
     fn add_full_detail(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
         let mut sum = 0_u64;
-        for entry in client.document.entries() {
+        for entry in client.configured.entries() {
             let hash = FixedState::default().hash_one((entry.key, entry.marked_value()));
             sum = sum.wrapping_add(hash);
             let is_common =
@@ -111,7 +111,7 @@ fn failing_line(client: &ResolvedClient<'_>) -> Option<FileSpan> {
     (!entry.span().is_empty()).then(|| entry.into())
 }
 
-/// A sub-document of a file, with the client configurations to resolve for it.
+/// One client of a file, with the configurations to resolve for it.
 pub(super) struct ResolvablePart<'a> {
     path: &'a str,
     pub(super) index: usize,
@@ -141,7 +141,7 @@ impl<'a> ResolvablePart<'a> {
     pub(super) fn has_unknown_role(&self) -> bool {
         self.input.is_undecided
             && !self.input.is_application()
-            && self.input.document.layered().is_none_or(|client| !client.is_unused)
+            && self.input.client.layered().is_none_or(|client| !client.is_unused)
     }
 
     /// Returns the key of one of the part's clients, or of the whole part if its role is unknown.
@@ -163,7 +163,7 @@ impl<'a> ResolvablePart<'a> {
     pub(super) fn for_each_client(&self, mut visit: impl FnMut(&ClientConfig<'a>, &ResolvedClient<'_>)) {
         let is_hypothetical =
             |client: &LayeredClient| client.code.call.as_ref().is_some_and(|call| call.is_hypothetical);
-        if self.input.document.layered().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
+        if self.input.client.layered().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
             return;
         }
 
@@ -182,20 +182,20 @@ impl<'a> ResolvablePart<'a> {
 
     /// Returns the span in the part's file that best represents the client with `role`.
     fn client_span(&self, role: Role) -> Option<Span> {
-        let document = self.input.document;
-        let is_local = |span: &Span| document.locate(*span).0.name() == document.source().name();
-        let specific = self.input.entry_specific_to(role).map(|entry| document.entry(entry).span());
-        let spans = specific.into_iter().chain(document.entries().map(|entry| entry.span()));
-        let site = document.layered().and_then(|client| client.site);
+        let client = self.input.client;
+        let is_local = |span: &Span| client.locate(*span).0.name() == client.source().name();
+        let specific = self.input.entry_specific_to(role).map(|entry| client.entry(entry).span());
+        let spans = specific.into_iter().chain(client.entries().map(|entry| entry.span()));
+        let site = client.layered().and_then(|layered| layered.site);
         site.into_iter().chain(spans).filter(|span| !span.is_empty()).find(is_local)
     }
 
     fn listed_clients(&self, detail: RowDetail) -> Vec<ListedClient> {
-        let document = self.input.document;
+        let configured = self.input.client;
         let evidence = policy::client_evidence_level(&self.input);
         if self.has_unknown_role() {
             let client = ListedClient::unresolved(
-                document,
+                configured,
                 self.client_span(Role::Admin),
                 UNKNOWN_ROLE.into(),
                 evidence,
@@ -210,7 +210,7 @@ impl<'a> ResolvablePart<'a> {
             let as_written = config.as_written();
             let written = as_written.as_ref().and_then(|config| config.resolve_client(client.inner, version));
 
-            let mut row = ListedClient::new(document, self.client_span(role), evidence);
+            let mut row = ListedClient::new(configured, self.client_span(role), evidence);
             row.inner = client.inner.map(|inner| inner.qualified_name());
             row.name = row.name.into_iter().chain(row.inner.clone()).reduce(join_names);
 
@@ -225,12 +225,12 @@ impl<'a> ResolvablePart<'a> {
                 .collect();
             row.outside_sources = sorted_unique(config.outside_sources().map(str::to_owned));
             row.keys.push(self.key(Some(client)));
-            row.placeholder_defaults = placeholder_defaults(document);
-            row.declared = document.layered().and_then(|client| client.declared.clone());
+            row.placeholder_defaults = placeholder_defaults(configured);
+            row.declared = configured.layered().and_then(|client| client.declared.clone());
             if client.effective.depends_on_bases {
-                row.deciding_bases = document.base_names();
+                row.deciding_bases = configured.base_names();
             }
-            row.project_facts = ProjectFacts::of(document);
+            row.project_facts = ProjectFacts::of(configured);
             if detail != RowDetail::Guarantees {
                 row.add_full_detail(client, written.as_ref());
             }
@@ -258,17 +258,22 @@ impl<'a> ResolvablePart<'a> {
 
         if listed.is_empty() && self.input.is_scala {
             let reason = "it is for the Scala clients".into();
-            listed.push(ListedClient::unresolved(document, self.client_span(Role::Admin), reason, evidence));
+            listed.push(ListedClient::unresolved(
+                configured,
+                self.client_span(Role::Admin),
+                reason,
+                evidence,
+            ));
         }
         listed
     }
 }
 
-fn placeholder_defaults(document: &Client) -> Vec<PlaceholderDefault> {
-    let defaults = document.entries().filter_map(|entry| {
+fn placeholder_defaults(client: &Client) -> Vec<PlaceholderDefault> {
+    let defaults = client.entries().filter_map(|entry| {
         let provenance = entry.setting()?.provenance.as_ref().filter(|provenance| provenance.uses_default)?;
-        let (source, span) = document.locate(entry.span());
-        (document.last(entry.key)?.index == entry.index).then(|| PlaceholderDefault {
+        let (source, span) = client.locate(entry.span());
+        (client.last(entry.key)?.index == entry.index).then(|| PlaceholderDefault {
             key: entry.key.into(),
             variables: provenance.unset_names.clone(),
             place: format!("{}:{}", source.name(), source.line_at(span.start)),

@@ -8,15 +8,10 @@ use crate::{
 };
 
 /// Formats `name=value` with the framework's property, the variable or the Python literal.
-pub(super) fn assignment(
-    document: &Client,
-    entry: Option<ClientEntry<'_>>,
-    name: &str,
-    value: &str,
-) -> String {
-    let name = entry.map_or_else(|| document.name_of(name), |entry| entry.raw_key().to_owned());
+pub(super) fn assignment(client: &Client, entry: Option<ClientEntry<'_>>, name: &str, value: &str) -> String {
+    let name = entry.map_or_else(|| client.name_of(name), |entry| entry.raw_key().to_owned());
     let name = display_key(&name);
-    if !matches!(document.family(), Family::KafkaPython | Family::Aiokafka) {
+    if !matches!(client.family(), Family::KafkaPython | Family::Aiokafka) {
         return format!("{name}={value}");
     }
 

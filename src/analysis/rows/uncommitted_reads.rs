@@ -58,10 +58,10 @@ pub(crate) fn report_uncommitted_reads(
     policy::apply_to_pipeline_reader(&mut finding, &part.input, options);
 
     // Baselines know the setting of a plain or declared file by the key that the client receives.
-    let document = part.input.document;
-    if !document.is_whole_file() {
+    let configured = part.input.client;
+    if !configured.is_whole_file() {
         for key in &mut finding.keys {
-            if let Some(entry) = document.last(key).filter(|entry| !entry.span().is_empty()) {
+            if let Some(entry) = configured.last(key).filter(|entry| !entry.span().is_empty()) {
                 *key = entry.raw_key().into();
             }
         }
@@ -78,8 +78,8 @@ fn finding_on_release(
     corrections: &mut Vec<Correction>,
 ) -> Option<Finding> {
     let status = client.guarantee_status(ReadCommitted);
-    let document = client.document;
-    let entry = status.entry.map(|index| document.entry(index)).filter(|entry| !entry.span().is_empty());
+    let configured = client.configured;
+    let entry = status.entry.map(|index| configured.entry(index)).filter(|entry| !entry.span().is_empty());
     let name = entry.map_or(status.key.name(), |entry| entry.key);
 
     let mut details = Details::new([(Argument::Owner, writer.into())]);
@@ -132,7 +132,7 @@ fn find_remedy(
     entry: Option<ClientEntry<'_>>,
 ) -> Remedy {
     if client
-        .document
+        .configured
         .worker()
         .is_some_and(|worker| rejects_override(worker, key::ISOLATION_LEVEL, client.effective.version))
     {
@@ -154,15 +154,15 @@ fn find_remedy(
 /// Returns the edit that replaces Spring Boot's default. Unlike the defaults of other frameworks, it is known to yield
 /// to the consumer's own properties.
 fn replace_spring_default(file: FileId, client: &ResolvedClient<'_>) -> Option<Edit> {
-    let document = client.document;
-    let is_in_container = document.layered()?.deployment.workload.is_some();
-    if Host::of(document) != Some(Host::Spring) || is_in_container {
+    let configured = client.configured;
+    let is_in_container = configured.layered()?.deployment.workload.is_some();
+    if Host::of(configured) != Some(Host::Spring) || is_in_container {
         return None;
     }
     if !client.effective.is_set_by_framework(key::ISOLATION_LEVEL) {
         return None;
     }
-    let change = document.with_entry(None, NewEntry::new(key::ISOLATION_LEVEL.name(), "read_committed"))?;
+    let change = configured.with_entry(None, NewEntry::new(key::ISOLATION_LEVEL.name(), "read_committed"))?;
     Some(Edit::of(file, change))
 }
 
@@ -172,7 +172,7 @@ fn may_need_manual_commits(client: &ResolvedClient<'_>) -> bool {
     if client.inner.is_some() || client.effective.version.family().is_go() {
         return false;
     }
-    client.document.is_whole_file() || client.effective.guarantees.auto_commit != Some(false)
+    client.configured.is_whole_file() || client.effective.guarantees.auto_commit != Some(false)
 }
 
 /// Adds a release to the finding of the newer ones. One from before transactions is left out, because it needs other

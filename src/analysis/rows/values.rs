@@ -105,7 +105,7 @@ impl RowValue {
 /// Whether a line elsewhere in the repository, such as a Dockerfile's, may replace the written value of a key. A source
 /// that may set any key does not count, or no written value of its clients would ever be listed.
 fn is_overridden(key: KeyId, client: &ResolvedClient<'_>) -> bool {
-    let mut overrides = client.document.layered().into_iter().flat_map(|layered| &layered.overrides);
+    let mut overrides = client.configured.layered().into_iter().flat_map(|layered| &layered.overrides);
     overrides.any(|line| line.key == key.java_or_self().name())
         && client.effective.certainty(key) == Certainty::Overridable
 }

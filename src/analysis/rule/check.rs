@@ -127,7 +127,7 @@ pub(crate) fn check_against_broker(
 /// Checks a client against the settings of `brokers`. Broker settings supplied by the user are used instead,
 /// if there are any.
 fn check_with_brokers(client: &ClientTarget<'_>, brokers: &[&Client], options: &Options) -> Vec<Finding> {
-    let document = client.subject.client;
+    let configured = client.subject.client;
     let without_brokers = check_client(client, options);
     if brokers.is_empty() || options.facts != *BrokerFacts::NONE {
         return without_brokers;
@@ -136,8 +136,9 @@ fn check_with_brokers(client: &ClientTarget<'_>, brokers: &[&Client], options: &
     let facts = BrokerFacts::from_brokers(brokers.iter().copied());
     let mut findings = check_client(client, &Options { facts, ..options.clone() });
     // A guessed release cannot be compared with that of the brokers.
-    findings
-        .retain(|finding| document.release().is_some() || !PolicyFlag::ComparesReleases.applies_to(finding));
+    findings.retain(|finding| {
+        configured.release().is_some() || !PolicyFlag::ComparesReleases.applies_to(finding)
+    });
 
     for finding in findings.iter_mut().filter(|finding| !without_brokers.contains(finding)) {
         finding.downgrade(DowngradeReason::OtherBrokers);
@@ -147,10 +148,10 @@ fn check_with_brokers(client: &ClientTarget<'_>, brokers: &[&Client], options: &
 
 /// Adds a related location that shows where the reported value is defined. If the finding has no span, points
 /// it at the client's construction site.
-fn add_value_origin(finding: &mut Finding, document: &Client) {
+fn add_value_origin(finding: &mut Finding, client: &Client) {
     let definition = finding.span.and_then(|span| {
-        let via = document.entry_at(span.start)?.setting()?.location()?.via.as_ref()?;
-        document.source_map()?.global_span(&via.source, via.span)
+        let via = client.entry_at(span.start)?.setting()?.location()?.via.as_ref()?;
+        client.source_map()?.global_span(&via.source, via.span)
     });
     if let Some(span) = definition {
         finding.related.push(Related {
@@ -160,7 +161,7 @@ fn add_value_origin(finding: &mut Finding, document: &Client) {
         });
     }
 
-    finding.span = finding.span.or_else(|| document.layered()?.site);
+    finding.span = finding.span.or_else(|| client.layered()?.site);
 }
 
 /// Groups a file's clients by application and profile. Yields each group that has at least two members.
@@ -169,11 +170,10 @@ fn group_by_application<'a>(
     options: &Options,
 ) -> impl Iterator<Item = Vec<ClientTarget<'a>>> {
     let members = target.clients().filter_map(|part| {
-        let document = part.subject.client;
-        let name = document.layered().and_then(|client| client.application.id.as_deref());
-        let is_member =
-            name.is_some() || document.client_kind().is_some_and(ClientKind::is_application_client);
-        let key = (document.profile(), name, document.application());
+        let client = part.subject.client;
+        let name = client.layered().and_then(|layered| layered.application.id.as_deref());
+        let is_member = name.is_some() || client.client_kind().is_some_and(ClientKind::is_application_client);
+        let key = (client.profile(), name, client.application());
         is_member.then(|| (key, part.with_declared_releases(options)))
     });
     group_by_key(members).into_iter().filter(|(_, members)| members.len() > 1).map(|(_, members)| members)

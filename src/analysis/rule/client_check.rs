@@ -33,13 +33,13 @@ const MAX_BRANCH_VALUES: usize = 32;
 
 /// Checks one client.
 pub(crate) fn check_client(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
-    let document = target.subject.client;
-    let options = &*options.for_client(document);
+    let client = target.subject.client;
+    let options = &*options.for_client(client);
     let declared = target.with_declared_releases(options);
     let mut findings = run_rules(&declared, options);
 
     // If the library may be either one, report only what is a mistake for both.
-    if document.layered().is_some_and(|client| client.library == ClientLibrary::LibrdkafkaOrJava) {
+    if client.layered().is_some_and(|layered| layered.library == ClientLibrary::LibrdkafkaOrJava) {
         let as_java = run_rules(&target.with_releases(VersionSet::one(Version::NEWEST)), options);
         policy::intersect_with_java_findings(&mut findings, &as_java);
     }
@@ -55,9 +55,9 @@ pub(crate) fn check_client(target: &ClientTarget<'_>, options: &Options) -> Vec<
 
 /// Reports the settings of a template that disable idempotence in some of the files that it renders.
 fn check_branches(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
-    let document = target.subject.client;
+    let client = target.subject.client;
     let mut checked = HashSet::new();
-    let entries = branch_dependent_entries(document).into_iter();
+    let entries = branch_dependent_entries(client).into_iter();
     let entries = entries.filter(|entry| {
         DeliveryUse::Decisive.includes(entry.key) && checked.insert((entry.key, entry.marked_value()))
     });
@@ -105,9 +105,9 @@ fn classification_in_branch(subject: ClassifiedClient<'_>, entry: ClientEntry<'_
 /// library.
 fn run_rules(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
     let Some(input) = RuleInput::of(target, options) else { return Vec::new() };
-    let document = input.document;
+    let client = input.client;
     let clients = target.releases;
-    if input.role.client().is_none() && !options.complete && is_blank(document) {
+    if input.role.client().is_none() && !options.complete && is_blank(client) {
         return Vec::new();
     }
 
@@ -116,7 +116,7 @@ fn run_rules(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
     if is_java(clients) {
         native::run_file_rules(&input, clients, options, check.findings);
         // In a UTF-16 file, no key can be read. The encoding explains every missing key, so skip these checks.
-        if !document.is_utf16() {
+        if !client.is_utf16() {
             check_inner_clients(&input, clients, options, check.findings);
             check.clients = input.java_client_releases(clients);
             run_client_rules(check);
@@ -129,24 +129,24 @@ fn run_rules(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
     }
 
     let mut findings = policy::apply(collector.finish(), &input, options);
-    if document.is_part() {
+    if client.is_part() {
         for key in findings.iter_mut().flat_map(|finding| &mut finding.keys) {
-            replace_with_raw_key(key, document);
+            replace_with_raw_key(key, client);
         }
     }
     findings
 }
 
 /// Whether every value is empty, as in a template.
-fn is_blank(document: &Client) -> bool {
-    document.layered().is_none_or(|client| client.problems.is_empty())
-        && document.entries().len() > 0
-        && document.entries().all(|entry| java_trim(entry.marked_value()).is_empty())
+fn is_blank(client: &Client) -> bool {
+    client.layered().is_none_or(|layered| layered.problems.is_empty())
+        && client.entries().len() > 0
+        && client.entries().all(|entry| java_trim(entry.marked_value()).is_empty())
 }
 
 /// Replaces a key with the name that the file uses for it, such as an environment variable.
-pub(super) fn replace_with_raw_key(key: &mut String, document: &Client) {
-    if let Some(entry) = document.last(key).filter(|entry| entry.raw_key() != *key) {
+pub(super) fn replace_with_raw_key(key: &mut String, client: &Client) {
+    if let Some(entry) = client.last(key).filter(|entry| entry.raw_key() != *key) {
         entry.raw_key().clone_into(key);
     }
 }
@@ -208,7 +208,7 @@ fn triggered_rules(file: &RuleInput<'_>, settings: &ClientSettings<'_>) -> RuleS
 
     // A key that only the framework sets triggers just the rules that check its defaults.
     let mut by_defaults = RuleSet::NONE;
-    for key in file.document.framework_settings().iter().filter_map(|supplied| KeyId::named(&supplied.key)) {
+    for key in file.client.framework_settings().iter().filter_map(|supplied| KeyId::named(&supplied.key)) {
         by_defaults.add_triggered(key);
     }
     rules.add(by_defaults.iter().filter(|rule| PolicyFlag::FrameworkDefaults.is_set_on(rule)).collect());

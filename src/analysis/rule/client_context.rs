@@ -169,7 +169,7 @@ impl<'a> ClientContext<'a> {
     /// example, this is the `application.id` entry.
     pub(super) fn entry(&self, key: KeyRef) -> Option<(ClientState<'a>, ClientEntry<'a>)> {
         let (client, setting) = self.setting(key)?;
-        Some((client, client.file.document.entry(setting.entry()?)))
+        Some((client, client.file.client.entry(setting.entry()?)))
     }
 
     /// Returns the key as spelt in the file, or its canonical Kafka name if it is not set.
@@ -202,7 +202,7 @@ impl<'a> ClientContext<'a> {
     /// Whether this is a connector whose worker may give its tasks a `transactional.id`.
     fn worker_may_set_transactional_id(&self) -> bool {
         self.own.file.role == Role::Connector
-            && self.own.file.document.worker().is_none_or(|worker| {
+            && self.own.file.client.worker().is_none_or(|worker| {
                 let support = worker.last("exactly.once.source.support");
                 support.is_some_and(|entry| {
                     entry.literal().is_none_or(|text| equals_ignoring_case(java_trim(text), "enabled"))
@@ -219,7 +219,7 @@ impl<'a> ClientContext<'a> {
     pub(super) fn raw_value(&self, key: KeyRef) -> Option<&'a str> {
         let (client, setting) = self.setting(key)?;
         let Some(SetBy::Entry(entry)) = setting.by else { return None };
-        Some(client.file.document.entry(entry).marked_value())
+        Some(client.file.client.entry(entry).marked_value())
     }
 
     /// Whether `key` exists in the client's release. Always true for broker settings and guarantees.

@@ -22,8 +22,8 @@ pub(super) enum Completeness {
 
 impl Completeness {
     /// Estimates the completeness of a document from its entries. `keys` has the client key of each entry.
-    pub(super) fn of(document: &Client, keys: &[Option<KeyId>]) -> Self {
-        let entries = document.entries().zip(keys.iter().copied());
+    pub(super) fn of(client: &Client, keys: &[Option<KeyId>]) -> Self {
+        let entries = client.entries().zip(keys.iter().copied());
         let is_address = |key| matches!(key, Some(key::BOOTSTRAP_SERVERS | key::BOOTSTRAP_CONTROLLERS));
         if entries.clone().any(|(entry, key)| is_address(key) && !entry.trimmed_marked_value().is_empty()) {
             return Self::Fragment;

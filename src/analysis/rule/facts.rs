@@ -45,11 +45,11 @@ impl BrokerFacts {
 
     /// Reads broker settings from a broker's configuration file, a file that embeds one, or the output of
     /// `kafka-configs.sh --describe`.
-    pub fn of(document: &ParsedFile) -> Self {
-        let brokers: Vec<&Client> = document
+    pub fn of(file: &ParsedFile) -> Self {
+        let brokers: Vec<&Client> = file
             .parts()
             .iter()
-            .chain([document.whole()])
+            .chain([file.whole()])
             .filter(|part| part.client_kind() == Some(ClientKind::Broker))
             .collect();
         if !brokers.is_empty() {
@@ -57,8 +57,8 @@ impl BrokerFacts {
         }
         // The output of `kafka-configs.sh` either lists the defaults too, or is known to be partial.
         Self {
-            whole_file: !document.whole().entries().any(is_heading),
-            ..Self::from_brokers([document.whole()].into_iter())
+            whole_file: !file.whole().entries().any(is_heading),
+            ..Self::from_brokers([file.whole()].into_iter())
         }
     }
 
@@ -72,11 +72,11 @@ impl BrokerFacts {
         let mut facts = Self::default();
         let mut differing = BTreeSet::new();
         let mut counts = BTreeSet::new();
-        for document in brokers {
-            counts.extend(container_with_default_log(document).map(|container| container.nodes));
+        for broker in brokers {
+            counts.extend(container_with_default_log(broker).map(|container| container.nodes));
             facts.version =
-                document.release().and_then(|declared| declared.releases.newest()).or(facts.version);
-            for (name, fact) in settings_per_broker(document).into_iter().flatten() {
+                broker.release().and_then(|declared| declared.releases.newest()).or(facts.version);
+            for (name, fact) in settings_per_broker(broker).into_iter().flatten() {
                 if facts.settings.get(&name).is_some_and(|earlier| earlier.value != fact.value) {
                     differing.insert(name.clone());
                 }
@@ -135,15 +135,15 @@ impl BrokerFacts {
 
 /// Returns the settings of each broker in a file. There is one broker, unless `kafka-configs.sh` headings
 /// separate several.
-fn settings_per_broker(document: &Client) -> Vec<BTreeMap<String, Fact>> {
-    let mut brokers = vec![BTreeMap::from_iter(default_log_replicas(document))];
-    for entry in document.entries() {
+fn settings_per_broker(client: &Client) -> Vec<BTreeMap<String, Fact>> {
+    let mut brokers = vec![BTreeMap::from_iter(default_log_replicas(client))];
+    for entry in client.entries() {
         if is_heading(entry) {
             brokers.push(BTreeMap::new());
         } else if let (Some(value), Some(settings)) =
             (strip_describe_suffix(entry.marked_value()), brokers.last_mut())
         {
-            let origin = format!("{}:{}", document.source().name(), entry.line);
+            let origin = format!("{}:{}", client.source().name(), entry.line);
             settings.insert(entry.key.to_owned(), Fact { value: value.to_owned(), origin });
         }
     }

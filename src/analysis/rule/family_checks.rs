@@ -101,7 +101,7 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
     let effective = cx.own.effective;
     let only_client = file.role.client().filter(|client| *client != ClientType::Admin);
     for setting in &effective.settings {
-        let Some(entry) = setting.entry().map(|index| file.document.entry(index)) else { continue };
+        let Some(entry) = setting.entry().map(|index| file.client.entry(index)) else { continue };
         let definition = setting.definition;
         let is_max_poll_records_of_consumer =
             definition.key == property::MAX_POLL_RECORDS && effective.role == Role::Consumer;
@@ -142,9 +142,9 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
 pub(super) fn check_duplicates(check: &mut FileContext<'_>) {
     let file = check.file;
     let mut seen = HashMap::new();
-    for entry in file.document.entries() {
+    for entry in file.client.entries() {
         // Several `debug` entries add up.
-        let key = KeyId::named_in(file.document.family(), entry.key).filter(|key| *key != property::DEBUG);
+        let key = KeyId::named_in(file.client.family(), entry.key).filter(|key| *key != property::DEBUG);
         let Some(earlier) = key.and_then(|key| seen.insert(key, entry)) else { continue };
 
         let is_same = entry.marked_value().trim() == earlier.marked_value().trim();

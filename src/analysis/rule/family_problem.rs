@@ -48,7 +48,7 @@ pub(super) fn report_problem(
     else {
         return;
     };
-    let entry = problem.entry.and_then(|raw| raw.by.entry()).map(|index| file.document.entry(index));
+    let entry = problem.entry.and_then(|raw| raw.by.entry()).map(|index| file.client.entry(index));
     match (problem.key.and_then(|key| effective.setting(key)), entry) {
         (None, Some(entry)) => unknown_key::report(entry, problem.impact.exception, effective, check),
         (None, None) => {}

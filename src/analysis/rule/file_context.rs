@@ -216,7 +216,7 @@ impl<'a> FileContext<'a> {
             spelling::respell_for_file(&mut rendered, file, misspelled);
 
             let to_related = |index: usize| {
-                let entry = file.document.entry(index);
+                let entry = file.client.entry(index);
                 let setting = || format!("{}={}", display_key(entry.key), file.display_value(entry));
                 let message =
                     rule.texts.related.map_or_else(|| setting().into(), |text| render(text, &details, None));
@@ -236,7 +236,7 @@ impl<'a> FileContext<'a> {
         }
 
         let entry = span.and_then(|span| {
-            let entry = self.file.document.entry_at(span.start)?;
+            let entry = self.file.client.entry_at(span.start)?;
             (span.end <= entry.span().end).then_some(entry)
         });
         let receives_entry =

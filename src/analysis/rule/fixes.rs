@@ -78,7 +78,7 @@ pub(super) fn declared_corrections(rule: &Rule) -> impl Iterator<Item = Correcti
 
 pub(super) fn explicit_entry(client: ClientState<'_>, key: KeyId) -> Option<ClientEntry<'_>> {
     let Some(SetBy::Entry(entry)) = client.effective.setting(key)?.by else { return None };
-    Some(client.file.document.entry(entry))
+    Some(client.file.client.entry(entry))
 }
 
 /// Returns the edit that sets `key` to `value`, adding the key if it is missing.
@@ -102,5 +102,5 @@ pub(super) fn set_value_change(
     };
     let key = key.counterpart(family)?;
     let key = format!("{prefix}{key:?}");
-    client.file.document.with_entry(anchor.map(|(entry, _)| entry), NewEntry::new(&key, value))
+    client.file.client.with_entry(anchor.map(|(entry, _)| entry), NewEntry::new(&key, value))
 }

@@ -27,7 +27,7 @@ pub(super) fn check_inner_clients(
     findings: &mut Collector,
 ) {
     let topic_overrides =
-        if file.role == Role::Connector { options.facts.with_topic_overrides(file.document) } else { None };
+        if file.role == Role::Connector { options.facts.with_topic_overrides(file.client) } else { None };
     let facts = topic_overrides.as_ref().unwrap_or(&options.facts);
 
     for framework in &file.frameworks {
@@ -55,7 +55,7 @@ pub(super) fn check_with_worker(
     };
 
     // An override that the worker rejects never reaches a client, and has its own rule.
-    let policy = worker.document.last("connector.client.config.override.policy");
+    let policy = worker.client.last("connector.client.config.override.policy");
     let clients = match policy.map(|policy| java_trim(policy.marked_value())) {
         Some("All") => clients,
         None => clients.intersection(releases!("3.0.0"..)),
@@ -156,7 +156,7 @@ fn check_inner_client(
 
 /// Whether a worker lets connectors override client settings, such as credentials.
 fn allows_connector_overrides(file: &RuleInput<'_>) -> bool {
-    let policy = file.document.last("connector.client.config.override.policy");
+    let policy = file.client.last("connector.client.config.override.policy");
     file.role == Role::ConnectWorker
         && policy.is_some_and(|policy| java_trim(policy.marked_value()) != "None")
 }

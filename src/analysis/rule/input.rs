@@ -1,4 +1,4 @@
-//! A file or a part of one, prepared for the rules.
+//! A client, prepared for the rules.
 
 use std::{
     cell::{OnceCell, RefCell},
@@ -30,7 +30,7 @@ use crate::{
     },
 };
 
-/// A file, or one part of a file, prepared for the rules.
+/// A client, prepared for the rules.
 ///
 /// It is built once per check and contains the facts that the rules and the finding policy share: the
 /// settings that each role receives, how complete the configuration is and how certain its role is. There is
@@ -39,7 +39,7 @@ use crate::{
 pub(in crate::analysis) struct RuleInput<'a> {
     pub(in crate::analysis) id: FileId,
     pub(in crate::analysis) client_id: ClientId,
-    pub(in crate::analysis) document: &'a Client,
+    pub(in crate::analysis) client: &'a Client,
     /// The releases to check.
     pub(in crate::analysis) releases: VersionSet,
     /// Those of the releases that may not be in use.
@@ -82,9 +82,9 @@ impl<'a> RuleInput<'a> {
     /// Prepares a target for the rules. Returns `None` if no rule applies to the file.
     pub(in crate::analysis) fn of(target: &ClientTarget<'a>, options: &Options) -> Option<Self> {
         let subject = target.subject;
-        let document = subject.client;
+        let configured = subject.client;
         let views: Vec<_> =
-            subject.classification.views.iter().map(|view| ClientSettings::new(view, document)).collect();
+            subject.classification.views.iter().map(|view| ClientSettings::new(view, configured)).collect();
         let role = match (subject.classification.kind.role(), views.as_slice()) {
             (_, []) => return None,
             (Some(role), _) => role,
@@ -92,10 +92,10 @@ impl<'a> RuleInput<'a> {
         };
 
         let mut keys: Vec<Option<KeyId>> =
-            document.entries().map(|entry| unprefixed_key(entry.key)).collect();
+            configured.entries().map(|entry| unprefixed_key(entry.key)).collect();
         let mut received = [false; KEY_COUNT];
         for setting in views.iter().flat_map(|view| &view.explicit) {
-            let key = KeyId::named_in(document.family(), setting.key);
+            let key = KeyId::named_in(configured.family(), setting.key);
             let Some(key) = key.and_then(|key| key.counterpart(Family::Java)) else { continue };
             received[key.index()] = true;
             if let Some(key_of_entry) = setting.by.entry().and_then(|entry| keys.get_mut(entry)) {
@@ -108,15 +108,15 @@ impl<'a> RuleInput<'a> {
             keys[entry].get_or_insert(key);
         }
 
-        let completeness = if options.for_client(document).complete {
+        let completeness = if options.for_client(configured).complete {
             Completeness::Complete
-        } else if document.has_external_settings()
-            || document.client_kind().is_some_and(ClientKind::is_application_client)
+        } else if configured.has_external_settings()
+            || configured.client_kind().is_some_and(ClientKind::is_application_client)
         {
             // Beans and environment variables complete a framework's files.
             Completeness::Snippet
         } else if subject.classification.kind.is_client() {
-            Completeness::of(document, &keys)
+            Completeness::of(configured, &keys)
         } else {
             Completeness::Fragment
         };
@@ -124,9 +124,9 @@ impl<'a> RuleInput<'a> {
         Some(Self {
             id: FileId(subject.id.file),
             client_id: subject.id,
-            document,
+            client: configured,
             releases: target.releases,
-            releases_in_doubt: options.certainty.in_doubt_for(document),
+            releases_in_doubt: options.certainty.in_doubt_for(configured),
             is_release_guessed: target.is_release_guessed,
             is_role_given: target.is_role_given,
             is_test: target.is_test,
@@ -142,7 +142,7 @@ impl<'a> RuleInput<'a> {
             frameworks,
             keys,
             received,
-            display_values: vec![OnceCell::new(); document.entries().len()],
+            display_values: vec![OnceCell::new(); configured.entries().len()],
             effective_settings: RefCell::default(),
         })
     }
@@ -155,7 +155,7 @@ impl<'a> RuleInput<'a> {
 
     /// Returns the configuration of each role, which can be resolved on any release.
     pub(super) fn configs(&self) -> Vec<ClientConfig<'a>> {
-        ClientConfig::of(self.document, self.classification, self.completeness == Completeness::Complete)
+        ClientConfig::of(self.client, self.classification, self.completeness == Completeness::Complete)
     }
 
     /// Whether every client that knows `key` runs with the value `text` on a release. At least one must know it.
@@ -197,7 +197,7 @@ impl<'a> RuleInput<'a> {
 
     /// Whether an application framework creates the client.
     pub(in crate::analysis) fn is_application(&self) -> bool {
-        self.document.client_kind().is_some_and(ClientKind::is_application_client)
+        self.client.client_kind().is_some_and(ClientKind::is_application_client)
     }
 
     /// Whether the application appears to use this client. Frameworks configure every role, so their clients
@@ -234,7 +234,7 @@ impl<'a> RuleInput<'a> {
 
     /// Whether one of the file's clients fails to start without the key.
     pub(super) fn requires_key(&self, key: KeyId) -> bool {
-        if self.document.framework_settings().iter().any(|supplied| supplied.key == key.name()) {
+        if self.client.framework_settings().iter().any(|supplied| supplied.key == key.name()) {
             return false;
         }
         key == key::BOOTSTRAP_SERVERS

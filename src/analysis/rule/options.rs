@@ -48,8 +48,8 @@ impl Default for Options {
 
 impl Options {
     /// Returns the options for one client, with `complete` set only if its whole configuration is known.
-    pub(super) fn for_client(&self, document: &Client) -> Cow<'_, Self> {
-        match is_complete(document, self.complete) {
+    pub(super) fn for_client(&self, client: &Client) -> Cow<'_, Self> {
+        match is_complete(client, self.complete) {
             complete if complete == self.complete => Cow::Borrowed(self),
             complete => Cow::Owned(Self { complete, ..self.clone() }),
         }

@@ -82,7 +82,7 @@ fn may_trigger(rule: &Rule, other: &RuleInput<'_>) -> bool {
     rule.when.iter().all(|(key, test)| match key {
         KeyRef::Of(_, key) if test.written == Some(true) => {
             other.sets_key(*key)
-                || other.document.framework_settings().iter().any(|supplied| supplied.key == key.name())
+                || other.client.framework_settings().iter().any(|supplied| supplied.key == key.name())
         }
         _ => true,
     })
@@ -90,8 +90,8 @@ fn may_trigger(rule: &Rule, other: &RuleInput<'_>) -> bool {
 
 /// Whether two clients of an application have no bootstrap address in common.
 fn are_on_different_clusters(subject: &RuleInput<'_>, other: &RuleInput<'_>) -> bool {
-    let [Some(ours), Some(theirs)] = [subject.document, other.document].map(|document| {
-        document
+    let [Some(ours), Some(theirs)] = [subject.client, other.client].map(|client| {
+        client
             .last(key::BOOTSTRAP_SERVERS.name())
             .map(|entry| entry.marked_value())
             .filter(|value| !is_placeholder(value))

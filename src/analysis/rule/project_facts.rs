@@ -21,10 +21,10 @@ pub(crate) struct SuppliedSetting {
 
 impl ProjectFacts {
     /// Returns the settings that `[[service]]` supplies to a client. The engine adds the other facts.
-    pub(in crate::analysis) fn of(document: &Client) -> Self {
-        let settings = document.entries().filter_map(|entry| {
+    pub(in crate::analysis) fn of(client: &Client) -> Self {
+        let settings = client.entries().filter_map(|entry| {
             let at = entry.setting()?.declared_at.as_ref()?;
-            (document.last(entry.key)?.index == entry.index).then(|| SuppliedSetting {
+            (client.last(entry.key)?.index == entry.index).then(|| SuppliedSetting {
                 key: entry.key.into(),
                 value: entry.marked_value().into(),
                 variable: (at.source.name().into(), at.line(), at.span.start),

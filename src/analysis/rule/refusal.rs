@@ -49,11 +49,11 @@ pub(super) fn report_refusal(
         return;
     }
 
-    let reason = reported_reason(refusal, cx.own.effective, cx.own.file.document);
+    let reason = reported_reason(refusal, cx.own.effective, cx.own.file.client);
     let mut candidates = Rule::for_reason(reason).filter(|rule| options.is_enabled(rule));
     let framework = cx.inner.map(|_| cx.own.file.role);
     let Some(rule) = candidates
-        .find(|rule| covers_refusal(rule, refusal, cx.own.effective, cx.own.file.document, framework))
+        .find(|rule| covers_refusal(rule, refusal, cx.own.effective, cx.own.file.client, framework))
     else {
         return;
     };
@@ -85,7 +85,7 @@ fn refusal_severity(rule: &Rule, refusal: &Refusal) -> Option<Severity> {
 pub fn rule_for_refusal(
     refusal: &Refusal,
     effective: &Effective<'_>,
-    document: &Client,
+    client: &Client,
 ) -> Option<&'static Rule> {
     if effective.version.family() != Family::Java
         && let Some(problem) = effective.problem(refusal)
@@ -97,18 +97,18 @@ pub fn rule_for_refusal(
         Reason::BrokenSyntax => return Some(Rule::of(FileRule::BrokenSyntax)),
         _ => {}
     }
-    let mut candidates = Rule::for_reason(reported_reason(refusal, effective, document));
-    let rule = candidates.find(|rule| covers_refusal(rule, refusal, effective, document, None))?;
+    let mut candidates = Rule::for_reason(reported_reason(refusal, effective, client));
+    let rule = candidates.find(|rule| covers_refusal(rule, refusal, effective, client, None))?;
     refusal_severity(rule, refusal).map(|_| rule)
 }
 
 /// Returns the reason under which a refusal is reported. An empty value is reported as `Empty`, whatever the
 /// client throws, unless it has a dedicated rule.
-fn reported_reason(refusal: &Refusal, effective: &Effective<'_>, document: &Client) -> Reason {
+fn reported_reason(refusal: &Refusal, effective: &Effective<'_>, client: &Client) -> Reason {
     let has_dedicated_rule =
         matches!(refusal.reason, Reason::GroupIdEmpty | Reason::GroupIdMissing | Reason::SaslMechanismEmpty);
     let entry = refusal.key.and_then(|key| effective.setting(key)).and_then(Setting::entry);
-    let is_blank = entry.is_some_and(|entry| java_trim(document.entry(entry).marked_value()).is_empty());
+    let is_blank = entry.is_some_and(|entry| java_trim(client.entry(entry).marked_value()).is_empty());
     if refusal.certain && !has_dedicated_rule && is_blank { Reason::Empty } else { refusal.reason }
 }
 
@@ -117,7 +117,7 @@ fn covers_refusal(
     rule: &Rule,
     refusal: &Refusal,
     effective: &Effective<'_>,
-    document: &Client,
+    client: &Client,
     framework: Option<Role>,
 ) -> bool {
     let Predicate::Refusal { keys, .. } = rule.predicate else { return false };
@@ -126,7 +126,7 @@ fn covers_refusal(
     // The build script ensures that `when` tests only the text of entries.
     let passes = |key: &KeyRef, test: &KeyTest| {
         let entry = key.key().and_then(|key| effective.setting(key)).and_then(Setting::entry);
-        let text = entry.map(|entry| java_trim(document.entry(entry).marked_value()));
+        let text = entry.map(|entry| java_trim(client.entry(entry).marked_value()));
         test.written.is_none_or(|expected| text.is_some() == expected)
             && (test.text_one_of.is_empty() || text.is_some_and(|text| test.text_one_of.contains(&text)))
     };

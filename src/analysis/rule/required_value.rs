@@ -89,11 +89,11 @@ impl ValueConstraint {
         producer: &ResolvedClient<'_>,
     ) -> GuaranteeStatus {
         let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
-        let overrides_bases = entry.is_some() && config.document.bases().is_some();
+        let overrides_bases = entry.is_some() && config.client.bases().is_some();
         let is_open = !producer.effective.open_reasons.is_empty()
             && !overrides_bases
             && config
-                .document
+                .client
                 .layered()
                 .is_none_or(|client| !client.is_open() || client.may_override(PROCESSING_GUARANTEE));
         let (value, state) = if is_open {

@@ -21,7 +21,7 @@ use crate::{
 /// Rewrites the keys in a client finding's help and fix title to the file's spelling. Keys that are not set
 /// get the prefix of the setting `anchor`.
 pub(super) fn respell_for_client(rendered: &mut Rendered, cx: &ClientContext<'_>, anchor: Option<KeyRef>) {
-    let document = cx.own.file.document;
+    let client = cx.own.file.client;
     if cx.own.effective.version.family() != Family::Java {
         return respell_for_family(rendered, cx);
     }
@@ -30,28 +30,28 @@ pub(super) fn respell_for_client(rendered: &mut Rendered, cx: &ClientContext<'_>
         .and_then(|key| cx.key_name(key)?.strip_suffix(key.key()?.name()))
         .filter(|prefix| !prefix.is_empty());
     let prefix = prefix
-        .or_else(|| cx.inner.is_none().then(|| section_prefix(document, cx.own.effective)))
+        .or_else(|| cx.inner.is_none().then(|| section_prefix(client, cx.own.effective)))
         .unwrap_or_default();
 
     respell(rendered, |name| match KeyId::named(name).and_then(|key| cx.own.effective.setting(key)) {
         Some(setting) => Some(match setting.by {
-            Some(SetBy::Entry(index)) => document.entry(index).raw_key().to_owned(),
-            _ => document.name_of(&format!("{prefix}{}", setting.definition.key.name())),
+            Some(SetBy::Entry(index)) => client.entry(index).raw_key().to_owned(),
+            _ => client.name_of(&format!("{prefix}{}", setting.definition.key.name())),
         }),
-        None => raw_key(document, name),
+        None => raw_key(client, name),
     });
 }
 
 /// Replaces Java key names with those of the client's family, in the message as well as in the help and fix
 /// title.
 fn respell_for_family(rendered: &mut Rendered, cx: &ClientContext<'_>) {
-    let document = cx.own.file.document;
+    let client = cx.own.file.client;
     let family = cx.own.effective.version.family();
     let spelling = |name: &str| {
         let native = KeyId::named_in(family, name);
         let key = KeyRef::Own(native.or_else(|| KeyId::named(name)?.counterpart(family))?);
         let is_kept = native.is_some() && cx.entry(key).is_none();
-        Some(document.name_of(if is_kept { name } else { cx.key_name(key)? }))
+        Some(client.name_of(if is_kept { name } else { cx.key_name(key)? }))
     };
     respell(rendered, spelling);
     rendered.message.reword(|text| respell_text(text, &spelling));
@@ -78,21 +78,19 @@ pub(super) fn respell_for_file(
     let prefix = misspelled
         .and_then(|entry| entry.raw_key().strip_suffix(entry.key))
         .filter(|prefix| prefix.ends_with('.'));
-    if file.document.is_part() {
+    if file.client.is_part() {
         respell(rendered, |name| {
             let is_setting = || unprefixed_key(name).is_some() || file.is_relevant_key(name);
             match prefix {
                 Some(prefix) if is_setting() => Some(format!("{prefix}{name}")),
-                _ => {
-                    raw_key(file.document, name).or_else(|| is_setting().then(|| file.document.name_of(name)))
-                }
+                _ => raw_key(file.client, name).or_else(|| is_setting().then(|| file.client.name_of(name))),
             }
         });
     }
 }
 
-fn raw_key(document: &Client, key: &str) -> Option<String> {
-    document.last(key).map(|entry| entry.raw_key().to_owned())
+fn raw_key(client: &Client, key: &str) -> Option<String> {
+    client.last(key).map(|entry| entry.raw_key().to_owned())
 }
 
 fn respell(rendered: &mut Rendered, spelling: impl Fn(&str) -> Option<String>) {

@@ -47,7 +47,7 @@ impl<'a> ClientEntry<'a> {
 impl<'a> RuleInput<'a> {
     /// Returns the effective entry for `key`.
     pub(super) fn get(&self, key: &str) -> Option<ClientEntry<'a>> {
-        self.document.last(key)
+        self.client.last(key)
     }
 
     /// Whether the file has an entry for a key.
@@ -77,6 +77,6 @@ impl<'a> RuleInput<'a> {
 
     /// Returns the entries that satisfy `test`, in file order.
     pub(super) fn entries_where(&self, test: impl Fn(&ClientEntry<'a>) -> bool) -> Vec<ClientEntry<'a>> {
-        self.document.entries().filter(test).collect()
+        self.client.entries().filter(test).collect()
     }
 }

@@ -40,15 +40,15 @@ pub(crate) struct Audience(pub(crate) BTreeSet<ClientTraits>);
 
 impl Audience {
     pub(crate) fn traits_of(client: &ResolvedClient<'_>) -> ClientTraits {
-        let document = client.document;
+        let configured = client.configured;
         let mut traits = BTreeSet::from([client.effective.version.family().name()]);
-        traits.extend(match Host::of(document) {
+        traits.extend(match Host::of(configured) {
             Some(Host::Spring) => Some("spring"),
             Some(Host::Quarkus) => Some("quarkus"),
             Some(Host::Micronaut) => Some("micronaut"),
             Some(Host::Flink) => Some("flink"),
             // A factory bean builds its client in code.
-            _ => document.source().contains_any(&["org.springframework"]).then_some("spring"),
+            _ => configured.source().contains_any(&["org.springframework"]).then_some("spring"),
         });
         traits.extend(
             client.inner.map(|inner| if inner.of.starts_with("streams") { "streams" } else { "connect" }),
@@ -70,7 +70,7 @@ impl Audience {
         let needs_commits = effective.role == Role::Consumer && client.inner.is_none();
         ClientTraits {
             names: traits,
-            step_to_commit: if needs_commits { step_to_commit(document) } else { None },
+            step_to_commit: if needs_commits { step_to_commit(configured) } else { None },
         }
     }
 

@@ -279,7 +279,7 @@ impl Assessment<'_, '_> {
 
     fn is_flink(&self) -> bool {
         self.client
-            .document
+            .configured
             .layered()
             .is_some_and(|client| client.metadata.holder == Some(Host::Flink.name()))
     }
@@ -310,7 +310,7 @@ impl Assessment<'_, '_> {
 
     fn add(&mut self, status: GuaranteeStatus, exposure: Exposure, effect: &str) {
         let GuaranteeStatus { key, entry, mut because, holds, basis, .. } = status;
-        let document = self.client.document;
+        let client = self.client.configured;
         let effective = &self.client.effective;
 
         if let Some(setting) = effective.setting(key).filter(|setting| setting.by.is_some()) {
@@ -339,9 +339,9 @@ impl Assessment<'_, '_> {
         let is_guess = is_default && self.row.is_release_assumed && exposure == Exposure::Protected;
         let exposure = if is_guess { Exposure::Assumed } else { exposure };
 
-        let span = entry.map(|entry| document.entry(entry).span()).filter(|span| !span.is_empty());
+        let span = entry.map(|entry| client.entry(entry).span()).filter(|span| !span.is_empty());
         let line = span.map(|span| {
-            let (source, span) = document.locate(span);
+            let (source, span) = client.locate(span);
             format!("{}:{}", source.name(), source.line_at(span.start))
         });
 

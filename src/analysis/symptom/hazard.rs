@@ -41,13 +41,13 @@ pub(crate) struct Hazard {
 
 impl Hazard {
     pub(crate) fn find_all(findings: &[Finding], report: &Report) -> Vec<Self> {
-        let documents = report.files.iter().map(|file| &*file.document);
+        let documents = report.files.iter().map(|file| &*file.parsed);
         let entries =
             documents.flat_map(|file| file.parts().iter().chain([file.whole()])).flat_map(Client::entries);
         let mut hazards: Vec<_> = entries.flat_map(|entry| Self::of_entry(&entry)).collect();
 
         for finding in findings {
-            let source = report.file(finding.file).document.source();
+            let source = report.file(finding.file).parsed.source();
             let title = rule(finding.rule).map_or("", |rule| rule.title);
             let roles =
                 [Role::Producer, Role::Consumer].into_iter().filter(|role| finding.roles.contains(role));

@@ -81,7 +81,7 @@ impl Inquiry<'_> {
         let hazards = if has_risk { Hazard::find_all(&findings, report) } else { Vec::new() };
 
         let (linked, mut others): (Vec<_>, Vec<_>) = findings.into_iter().partition(|finding| {
-            let path = report.file(finding.file).document.source().name();
+            let path = report.file(finding.file).parsed.source().name();
             let has_named_setting = || named_lines.iter().any(|(at, _)| at.starts_with(path));
             self.is_answered_by(finding) || (BLOCK_RULES.contains(&finding.rule) && has_named_setting())
         });

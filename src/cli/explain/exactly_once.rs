@@ -71,7 +71,7 @@ fn with_streams_switch(statement: Statement, client: &ResolvedClient<'_>) -> Sta
         return statement;
     }
 
-    let Some(entry) = client.document.last(STREAMS_SWITCH) else {
+    let Some(entry) = client.configured.last(STREAMS_SWITCH) else {
         return Statement { text: format!("{STREAMS_SWITCH} is not set"), cites_default: false, ..statement };
     };
     let Some(mode) = PROCESSING_MODES.iter().find(|mode| entry.known_value() == Some(**mode)) else {

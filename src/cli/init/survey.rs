@@ -56,8 +56,8 @@ impl Survey {
             survey.add_build(release);
         }
 
-        for (task, document) in reading.read(terminal) {
-            let classification = classify(&document);
+        for (task, parsed) in reading.read(terminal) {
+            let classification = classify(&parsed);
             if matches!(classification.kind, Kind::NotKafka | Kind::Dialect(_))
                 || !classification.is_checked()
             {
@@ -66,10 +66,10 @@ impl Survey {
 
             let is_in_doubt = |part| !task.applied.certainty.in_doubt_for(part).is_empty();
             survey.add_configuration(
-                task.applied.releases_for_file(&document),
-                document.clients().iter().any(is_in_doubt),
+                task.applied.releases_for_file(&parsed),
+                parsed.clients().iter().any(is_in_doubt),
             );
-            for part in document.clients() {
+            for part in parsed.clients() {
                 survey.add_build(task.applied.releases_for(part));
             }
         }

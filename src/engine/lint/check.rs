@@ -201,10 +201,10 @@ fn emit_release_notes(
 
     let is_in_output =
         options.names_assumed_release && clients.iter().any(|client| client.is_release_assumed);
-    let files = owners.iter().map(|id| (&*run.tasks[*id].applied, &*run.report.file(*id).document));
+    let files = owners.iter().map(|id| (&*run.tasks[*id].applied, &*run.report.file(*id).parsed));
     // The output gives no reason, so a note about an unclear build file is still needed.
-    let files = files.filter(|(applied, document)| {
-        !is_in_output || applied.releases_for_file(document).from != ReleaseOrigin::Nobody
+    let files = files.filter(|(applied, parsed)| {
+        !is_in_output || applied.releases_for_file(parsed).from != ReleaseOrigin::Nobody
     });
     report_releases(files, options.detail, notices);
 }

@@ -262,8 +262,8 @@ fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<Rele
         .iter()
         .map(|id| (&run.tasks[*id].applied, run.report.file(*id)))
         .filter(|(_, file)| file.roles != [Role::Broker]);
-    let guessed = files.clone().filter_map(|(applied, file)| applied.guessed_releases(&file.document));
-    let problem = files.find_map(|(applied, file)| applied.release_problem(&file.document));
+    let guessed = files.clone().filter_map(|(applied, file)| applied.guessed_releases(&file.parsed));
+    let problem = files.find_map(|(applied, file)| applied.release_problem(&file.parsed));
     (guessed.fold(VersionSet::NONE, |releases, guess| releases.union(guess.clients)), problem)
 }
 

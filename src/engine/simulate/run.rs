@@ -73,7 +73,7 @@ impl FaultRun {
     }
 
     pub(super) fn new(setup: &Setup<'_, '_>, fault: Fault) -> Self {
-        let identity = setup.producer.document.identity();
+        let identity = setup.producer.configured.identity();
         let mut run = Self {
             path: setup.producer.path().to_owned(),
             name: setup.producer.name(),

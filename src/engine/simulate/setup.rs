@@ -119,7 +119,8 @@ impl Setup<'_, '_> {
             }
         }
 
-        let mut switches = EXACTLY_ONCE_SWITCHES.iter().filter_map(|name| self.producer.document.last(name));
+        let mut switches =
+            EXACTLY_ONCE_SWITCHES.iter().filter_map(|name| self.producer.configured.last(name));
         if let Some(entry) = switches.find(|entry| entry.known_value().is_none()) {
             return Err(Obstacle::unknown(
                 format!("depends on the run-time value of {}", entry.key),

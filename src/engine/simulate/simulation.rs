@@ -46,11 +46,11 @@ impl Simulation {
     ) -> Result<Self, Error> {
         let context = Context::of(reading, brokers)?;
         let files = reading.read(notices);
-        note_releases(files.iter().map(|(task, document)| task.applied.releases_for_file(document)), notices);
+        note_releases(files.iter().map(|(task, parsed)| task.applied.releases_for_file(parsed)), notices);
 
         let mut configs = Vec::new();
-        for (task, document) in &files {
-            let in_file = ClientConfig::all(document, &task.classify(document), task.applied.complete);
+        for (task, parsed) in &files {
+            let in_file = ClientConfig::all(parsed, &task.classify(parsed), task.applied.complete);
             configs.extend(in_file.into_iter().map(|config| (&**task, config)));
         }
         let consumers: Vec<_> =
@@ -93,7 +93,7 @@ impl Simulation {
 
 /// Resolves a configuration's clients with the given role on each of their releases.
 fn resolve<'a>(task: &Task, config: &'a ClientConfig<'a>, role: Role) -> Vec<ResolvedClient<'a>> {
-    let releases = task.applied.releases_for(config.document).clients;
+    let releases = task.applied.releases_for(config.client).clients;
     let clients = releases.iter().flat_map(|version| config.resolve(version));
     clients.filter(|client| client.effective.role == role && !client.effective.is_assigned).collect()
 }
@@ -107,7 +107,7 @@ fn closest_consumers<'r, 'a>(
 ) -> Vec<&'r ResolvedClient<'a>> {
     let closeness = |consumer: &ResolvedClient<'_>| {
         let same_release = consumer.effective.version == producer.effective.version;
-        (Closeness::of(producer.document, producer.inner.is_some(), consumer.document), same_release)
+        (Closeness::of(producer.configured, producer.inner.is_some(), consumer.configured), same_release)
     };
     let closest = consumers.iter().map(closeness).max().filter(|(best, _)| is_named || best.same_directory);
     consumers.iter().filter(|consumer| Some(closeness(consumer)) == closest).collect()

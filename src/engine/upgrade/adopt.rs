@@ -21,7 +21,7 @@ pub(super) fn redundant_entries(client_ref: &ClientRef<'_>, from: Version, to: V
         Some(definition.default != Default::Required && value == definition.default.value())
     };
     let is_new_default = |key: KeyId, entry: usize| {
-        let text = client_ref.document.entry(entry).marked_value();
+        let text = client_ref.configured.entry(entry).marked_value();
         defaults_to(key, to, text) == Some(true) && defaults_to(key, from, text) == Some(false)
     };
 

@@ -55,7 +55,7 @@ struct SideFile {
     /// The file's index in [`Sides::report`].
     id: FileId,
     task: Arc<Task>,
-    document: Arc<ParsedFile>,
+    parsed: Arc<ParsedFile>,
     classification: Classification,
     release: Version,
 }
@@ -94,7 +94,7 @@ impl Diff {
 
             for (position, file) in side.files.iter_mut().enumerate() {
                 let applied = || {
-                    let releases = file.task.applied.releases_for_file(&file.document).clients;
+                    let releases = file.task.applied.releases_for_file(&file.parsed).clients;
                     // A build or an image is better evidence than a `client` that it contradicts.
                     let known = releases.difference(file.task.applied.certainty.named);
                     if is_one_file || known.is_empty() { releases } else { known }
@@ -113,7 +113,7 @@ impl Diff {
         let files = listed.into_iter().enumerate().map(|(index, (_, file))| {
             file.id = FileId(index);
             ReportedFile::new(
-                &file.document,
+                &file.parsed,
                 &file.classification,
                 file.release,
                 &file.task.applied.client_because,
@@ -128,9 +128,9 @@ impl Side {
         let mut reading = Reading::prepare(scope, notices)?;
         let context = Arc::new(Context::of(&mut reading, &Brokers::default())?);
         let requested = reading.tasks.iter().map(|task| task.input.shown.clone()).collect();
-        let files = reading.read(notices).into_iter().map(|(task, document)| {
-            let classification = task.classify(&document);
-            SideFile { id: FileId(0), task, document, classification, release: Version::NEWEST }
+        let files = reading.read(notices).into_iter().map(|(task, file)| {
+            let classification = task.classify(&file);
+            SideFile { id: FileId(0), task, parsed: file, classification, release: Version::NEWEST }
         });
         let side = Self { context, requested, files: files.collect(), is_pinned: false };
         Ok(Some(side).filter(|side| !side.files.is_empty()))
@@ -138,21 +138,21 @@ impl Side {
 
     fn file_of(&self, client: &Client) -> &SideFile {
         let mut files = self.files.iter();
-        files.find(|file| file.document.source().name() == client.source().name()).unwrap_or(&self.files[0])
+        files.find(|file| file.parsed.source().name() == client.source().name()).unwrap_or(&self.files[0])
     }
 
     /// Returns the release on which to resolve `client`. If its file specifies none and `other` was read from a
     /// log, uses the logged release.
     fn release(&self, client: &ClientRef<'_>, other: &ClientRef<'_>) -> Version {
-        let file = self.file_of(client.document);
+        let file = self.file_of(client.configured);
         if self.is_pinned {
             return file.release;
         }
 
         let logged = |client: &ClientRef<'_>| {
-            if is_from_log(client) { client.document.release()?.releases.newest() } else { None }
+            if is_from_log(client) { client.configured.release()?.releases.newest() } else { None }
         };
-        let release = match file.task.applied.releases_for(client.document).from {
+        let release = match file.task.applied.releases_for(client.configured).from {
             ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => logged(other),
             ReleaseOrigin::File => logged(client),
             _ => None,
@@ -161,7 +161,7 @@ impl Side {
     }
 
     fn findings(&self, client: &ClientRef<'_>, release: Version) -> Vec<Finding> {
-        let file = self.file_of(client.document);
+        let file = self.file_of(client.configured);
         let findings =
             self.context.findings_by_client(&file.task, &file.as_rule_file(), VersionSet::one(release));
         findings.for_client(client.subject).cloned().collect()
@@ -170,7 +170,7 @@ impl Side {
 
 impl SideFile {
     fn as_rule_file(&self) -> File<'_> {
-        File { id: self.id, parsed: &self.document, classification: &self.classification }
+        File { id: self.id, parsed: &self.parsed, classification: &self.classification }
     }
 }
 
@@ -178,7 +178,7 @@ impl SideFile {
 /// contributes to every profile, so it shares a client with a profile's file.
 fn remove_shared_clients(clients: &mut Vec<ClientRef<'_>>, others: &[ClientRef<'_>]) {
     let place = |client: &ClientRef<'_>| {
-        (client.name(), client.document.label(), client.document.source().name().to_owned())
+        (client.name(), client.configured.label(), client.configured.source().name().to_owned())
     };
     let shared: HashSet<_> = others.iter().map(place).collect();
     let unshared_ids: HashSet<_> =
@@ -187,7 +187,7 @@ fn remove_shared_clients(clients: &mut Vec<ClientRef<'_>>, others: &[ClientRef<'
 }
 
 fn is_from_log(client: &ClientRef<'_>) -> bool {
-    Host::of(client.document) == Some(Host::Log)
+    Host::of(client.configured) == Some(Host::Log)
 }
 
 impl Sides {
@@ -197,7 +197,7 @@ impl Sides {
             let files = side.files.iter();
             files
                 .flat_map(|file| {
-                    ClientConfig::all(&file.document, &file.classification, file.task.applied.complete)
+                    ClientConfig::all(&file.parsed, &file.classification, file.task.applied.complete)
                 })
                 .collect()
         })
@@ -207,7 +207,7 @@ impl Sides {
     pub fn compare<'a>(&'a self, subjects: &'a [Vec<ClientConfig<'a>>; 2]) -> Vec<ClientDiff<'a>> {
         let [mut left, mut right] = [0, 1].map(|side| -> Vec<ClientRef<'a>> {
             let clients = |config: &'a ClientConfig<'a>| {
-                ClientRef::all(config, [self.sides[side].file_of(config.document).release; 2])
+                ClientRef::all(config, [self.sides[side].file_of(config.client).release; 2])
             };
             subjects[side].iter().flat_map(clients).collect()
         });
@@ -247,17 +247,17 @@ impl Sides {
             let is_paired = |config: &&ClientConfig<'_>| {
                 compared.iter().map(|pair| pair.given[side]).any(|client| {
                     let is_other_profile = || {
-                        client_name(client.document) == client_name(config.document)
-                            && config.document.profile() != client.document.profile()
+                        client_name(client.configured) == client_name(config.client)
+                            && config.client.profile() != client.configured.profile()
                     };
                     client.subject.role == config.role
-                        && (std::ptr::eq(client.document, config.document) || is_other_profile())
+                        && (std::ptr::eq(client.configured, config.client) || is_other_profile())
                 })
             };
 
             let unpaired = subjects[side].iter().filter(|config| !is_paired(config));
             let describe = |config: &ClientConfig<'_>| {
-                let label = config.document.title().map(|label| format!(" ({label})")).unwrap_or_default();
+                let label = config.client.title().map(|label| format!(" ({label})")).unwrap_or_default();
                 format!("only the {name} side has this {}{label}, so it is not compared", config.role)
             };
             unpaired
@@ -273,7 +273,7 @@ impl Sides {
     /// Pairs `left` with clients in `right` by role and id, because a log does not name its clients.
     fn pair_log_clients<'a>(&self, left: &ClientRef<'a>, right: &[ClientRef<'a>]) -> Vec<[ClientRef<'a>; 2]> {
         let ids = |client: &ClientRef<'_>, side: usize| {
-            let effective = client.resolve(self.sides[side].file_of(client.document).release);
+            let effective = client.resolve(self.sides[side].file_of(client.configured).release);
             [key::GROUP_ID, key::TRANSACTIONAL_ID, key::CLIENT_ID].map(|key| {
                 let setting = effective.as_ref()?.setting(key).filter(|setting| setting.by.is_some())?;
                 setting.value.as_text().map(str::to_owned)
@@ -310,8 +310,8 @@ impl Sides {
             findings[side].iter().filter(|finding| !is_shared(finding)).cloned().collect()
         });
 
-        let changes = if std::ptr::eq(clients[0].document, clients[1].document) {
-            Comparison::of(&clients[1], &right.file_of(clients[1].document).as_rule_file(), on[0], on[1])
+        let changes = if std::ptr::eq(clients[0].configured, clients[1].configured) {
+            Comparison::of(&clients[1], &right.file_of(clients[1].configured).as_rule_file(), on[0], on[1])
         } else {
             Comparison::between([clients[0].resolve(on[0]), clients[1].resolve(on[1])])
         };

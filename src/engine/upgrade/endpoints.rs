@@ -41,32 +41,32 @@ impl UpgradeEndpoints {
     }
 
     /// Returns a file's current release, which the file itself may declare, and its target release.
-    pub(super) fn for_file(&self, task: &Task, document: &ParsedFile) -> Result<[Version; 2], Error> {
+    pub(super) fn for_file(&self, task: &Task, parsed: &ParsedFile) -> Result<[Version; 2], Error> {
         let file = &task.input.shown;
         #[cfg(feature = "system")]
         if let Some(before) = &self.before {
-            if document.non_java_clients().next().is_some() {
+            if parsed.non_java_clients().next().is_some() {
                 let because = "--from-base only reads the history of JVM build files".into();
                 return Err(Error::UnclearReleaseInUse { file: file.clone(), because });
             }
-            let [then, now] = before.old_and_new_releases(task, document)?;
+            let [then, now] = before.old_and_new_releases(task, parsed)?;
             return Ok([
                 release_in_use(&then, file)?,
                 self.to.map_or_else(|| release_in_use(&now, file), Ok)?,
             ]);
         }
 
-        let mut read_as = task.applied.releases_for_file(document);
+        let mut read_as = task.applied.releases_for_file(parsed);
         let family = self.to.map_or(read_as.clients.family(), Version::family);
         read_as.clients = read_as.clients.of_family(family);
         Ok([release_in_use(&read_as, file)?, self.to.unwrap_or(Version::newest_of(family))])
     }
 
     /// Returns the target release's client family if the file does not use that family, and `None` otherwise.
-    pub(super) fn missing_family(&self, task: &Task, document: &ParsedFile) -> Option<Family> {
+    pub(super) fn missing_family(&self, task: &Task, file: &ParsedFile) -> Option<Family> {
         self.to
             .map(Version::family)
-            .filter(|family| task.applied.releases_for_file(document).clients.of_family(*family).is_empty())
+            .filter(|family| task.applied.releases_for_file(file).clients.of_family(*family).is_empty())
     }
 }
 

@@ -161,7 +161,7 @@ fn ignored_or_deprecated_keys<'a>(
 
     // Only the client's own part: checking the whole file for each of its clients takes quadratic time.
     let client_part =
-        file.classification.zip_clients(file.parsed).find(|(part, _)| std::ptr::eq(*part, client.document));
+        file.classification.zip_clients(file.parsed).find(|(part, _)| std::ptr::eq(*part, client.configured));
     let (document, classification) = client_part.unwrap_or((file.parsed.whole(), file.classification));
     let parsed = &document.clone().into();
     let findings = check(&File { id: file.id, parsed, classification }, path.releases(), &options);

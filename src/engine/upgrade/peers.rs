@@ -31,9 +31,9 @@ impl Peers {
         let inputs =
             names.into_iter().map(|name| files::named_input(Path::new(name), &lookup.here)).collect();
         let (loaded, _) = load_clients(lookup.without_filters(), inputs, &mut NoNotices)?;
-        let classified = loaded.into_iter().map(|(_, document)| {
-            let classification = classify(&document);
-            (document, classification)
+        let classified = loaded.into_iter().map(|(_, parsed)| {
+            let classification = classify(&parsed);
+            (parsed, classification)
         });
         Ok(Self(classified.collect()))
     }
@@ -59,10 +59,10 @@ impl Peers {
             (is_same_application && client.site.is_none()) || reads_file()
         };
 
-        let related = self.0.iter().filter(|(document, _)| document.parts().iter().any(is_peer));
+        let related = self.0.iter().filter(|(parsed, _)| parsed.parts().iter().any(is_peer));
         let subjects =
-            related.flat_map(|(document, classification)| ClientConfig::all(document, classification, false));
-        subjects.filter(|subject| is_peer(subject.document)).collect()
+            related.flat_map(|(parsed, classification)| ClientConfig::all(parsed, classification, false));
+        subjects.filter(|subject| is_peer(subject.client)).collect()
     }
 }
 
@@ -79,7 +79,7 @@ pub(super) fn is_removable(
         (other.source.name(), other.span) == (location.source.name(), location.span)
     };
     let is_needed_by = |peer: &ClientRef<'_>| {
-        let received = peer.document.entries().find(is_same);
+        let received = peer.configured.entries().find(is_same);
         received.is_some_and(|entry| {
             may_shadow_a_value(entry) || !adopt::redundant_entries(peer, from, to).contains(&entry.index)
         })

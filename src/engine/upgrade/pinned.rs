@@ -23,7 +23,7 @@ use crate::{
 /// A file after the insertion of pins, the settings that preserve its clients' behaviour.
 pub struct PinnedFile {
     /// The edited document.
-    pub document: ParsedFile,
+    pub parsed: ParsedFile,
     /// The inserted lines, in file order.
     pub added: Vec<AddedLines>,
     /// The lines that could not be inserted safely and must be added manually, in the file's syntax.
@@ -46,7 +46,7 @@ impl PinnedFile {
     /// Inserts the pins of `clients` into `current`. All the clients belong to `original`, and `current` is
     /// that file after any entries have been removed.
     pub fn of(current: ParsedFile, clients: &[ClientUpgrade<'_>], original: &ParsedFile) -> Self {
-        let mut pinned = Self { document: current, added: Vec::new(), by_hand: Vec::new() };
+        let mut pinned = Self { parsed: current, added: Vec::new(), by_hand: Vec::new() };
         let mut inserted = InsertedSpans::default();
         for batch in insertion_batches(clients, original) {
             if batch.len() > 1 && pinned.insert(&batch, &mut inserted).is_some() {
@@ -55,8 +55,8 @@ impl PinnedFile {
 
             for pin in &batch {
                 if pinned.insert(std::slice::from_ref(pin), &mut inserted).is_none() {
-                    let document = pin.part.document;
-                    let line = document.syntax().format_line(&document.name_of(&pin.key), &pin.value);
+                    let client = pin.part.client;
+                    let line = client.syntax().format_line(&client.name_of(&pin.key), &pin.value);
                     if !pinned.by_hand.contains(&line) {
                         pinned.by_hand.push(line);
                     }
@@ -64,30 +64,30 @@ impl PinnedFile {
             }
         }
 
-        pinned.added = inserted.into_added_lines(pinned.document.source());
+        pinned.added = inserted.into_added_lines(pinned.parsed.source());
         pinned
     }
 
     /// Inserts all the pins, or none if one of them would not reach its client.
     fn insert(&mut self, pins: &[PinInsertion<'_>], inserted: &mut InsertedSpans) -> Option<()> {
         // The line may already have been inserted for another client of the file.
-        let missing = pins.iter().filter(|pin| !pin.is_present_in(&self.document));
+        let missing = pins.iter().filter(|pin| !pin.is_present_in(&self.parsed));
         let mut changes: Vec<Change> =
-            missing.map(|pin| pin.to_change(&self.document)).collect::<Option<_>>()?;
+            missing.map(|pin| pin.to_change(&self.parsed)).collect::<Option<_>>()?;
         if changes.is_empty() {
             return Some(());
         }
 
-        let document = apply_changes(&self.document, changes.clone())
-            .filter(|document| pins.iter().all(|pin| pin.is_present_in(document)))?;
+        let parsed = apply_changes(&self.parsed, changes.clone())
+            .filter(|parsed| pins.iter().all(|pin| pin.is_present_in(parsed)))?;
 
-        let source = self.document.source();
+        let source = self.parsed.source();
         changes.sort_by_key(|change| change.span);
         for edit in changes.into_iter().rev().map(|change| Edit::of(FileId(0), change)) {
             let added_length = encode_edit_text(&edit, source).len().saturating_sub(edit.span.len());
             inserted.insert(edit.span.start, added_length);
         }
-        self.document = document;
+        self.parsed = parsed;
         Some(())
     }
 }
@@ -107,7 +107,7 @@ impl PinInsertion<'_> {
 
     /// Returns the document that takes the pin, and its key there. For a declared client, that is its last own file.
     fn target<'d>(&self, file: &'d ParsedFile) -> Option<(&'d Client, String)> {
-        let client = self.part.document;
+        let client = self.part.client;
         match client.declared() {
             Some(declared) if declared.may_disturb_others(&self.key) => None,
             None if !client.is_whole_file() || !client.is_part() => {
@@ -133,7 +133,7 @@ fn insertion_batches<'a>(
     let mut batches = Vec::<Vec<_>>::new();
     let mut next_batches = HashMap::new();
     for client in clients {
-        let part = PartLocator::of(original, client.given.document);
+        let part = PartLocator::of(original, client.given.configured);
         let connector = if client.given.subject.role == Role::Connector { part.index } else { None };
         let batch_index = next_batches.entry(connector).or_insert(0);
 
@@ -157,25 +157,28 @@ fn insertion_batches<'a>(
 #[derive(Clone, Copy)]
 struct PartLocator<'a> {
     index: Option<usize>,
-    document: &'a Client,
+    client: &'a Client,
 }
 
 impl<'a> PartLocator<'a> {
-    fn of(original: &ParsedFile, document: &'a Client) -> Self {
-        Self { index: original.parts().iter().position(|part| std::ptr::eq(part, document)), document }
+    fn of(original: &ParsedFile, configured: &'a Client) -> Self {
+        Self {
+            index: original.parts().iter().position(|part| std::ptr::eq(part, configured)),
+            client: configured,
+        }
     }
 
     /// Finds this part in the edited file. Returns `None` if there is no unambiguous match.
     fn find<'d>(&self, edited: &'d ParsedFile) -> Option<&'d Client> {
         let Some(index) = self.index else { return Some(edited.whole()) };
         // Read again without the run's options, a plain librdkafka file has no parts.
-        let is_whole_file = self.document.layered().is_some_and(|client| client.name.is_none());
-        if is_whole_file && self.document.family() != Family::Java && edited.parts().is_empty() {
+        let is_whole_file = self.client.layered().is_some_and(|client| client.name.is_none());
+        if is_whole_file && self.client.family() != Family::Java && edited.parts().is_empty() {
             return Some(edited.whole());
         }
 
         let identity = |part: &Client| (part.client_kind(), part.label(), part.file_name().to_owned());
-        let is_same = |part: &&Client| identity(part) == identity(self.document);
+        let is_same = |part: &&Client| identity(part) == identity(self.client);
         edited.parts().get(index).filter(is_same).or_else(|| {
             let mut same = edited.parts().iter().filter(is_same);
             let first = same.next()?;
@@ -225,9 +228,9 @@ impl InsertedSpans {
 }
 
 /// Applies `changes` and reparses the file. Returns `None` if they cannot be applied or fail verification.
-pub(super) fn apply_changes(document: &ParsedFile, changes: Vec<Change>) -> Option<ParsedFile> {
-    let source = document.source();
+pub(super) fn apply_changes(file: &ParsedFile, changes: Vec<Change>) -> Option<ParsedFile> {
+    let source = file.source();
     let edits: Vec<Edit> = changes.into_iter().map(|change| Edit::of(FileId(0), change)).collect();
-    let after = reader::reread(document, Source::new(source.name(), apply_edits(source, &edits)?));
-    verify(document, &after, &Vec::from_iter(&edits), &[]).ok().map(|()| after)
+    let after = reader::reread(file, Source::new(source.name(), apply_edits(source, &edits)?));
+    verify(file, &after, &Vec::from_iter(&edits), &[]).ok().map(|()| after)
 }

@@ -225,12 +225,12 @@ fn find_conflict(
     others: &[(&ClientRef<'_>, Effective<'_>)],
 ) -> Option<String> {
     let is_open = |client_ref: &ClientRef<'_>| {
-        client_ref.document.layered().is_some_and(|client| client.may_override(key))
+        client_ref.configured.layered().is_some_and(|client| client.may_override(key))
     };
 
     // A profile or a later declared file that sets exactly the same property name overrides the pin.
     let overrides_pin = |other: &Client| {
-        let pinned = client_ref.document;
+        let pinned = client_ref.configured;
         let Some(entry) = other.last(key).filter(|entry| entry.raw_key() == pinned.name_of(key)) else {
             return false;
         };
@@ -251,12 +251,12 @@ fn find_conflict(
     let (other, _) = others.iter().find(|(other, effective)| {
         implied_setting(effective, pin.key).is_some_and(|setting| {
             let differs = format_value(pin.key, &setting.value).as_ref() != Some(&pin.value);
-            let may_differ = is_open(other) && !lacks_only_files(other.document);
-            may_differ || (differs && !overrides_pin(other.document))
+            let may_differ = is_open(other) && !lacks_only_files(other.configured);
+            may_differ || (differs && !overrides_pin(other.configured))
         })
     })?;
-    let file = other.document.source().name();
-    let file = if file == client_ref.document.source().name() { "this file" } else { file };
+    let file = other.configured.source().name();
+    let file = if file == client_ref.configured.source().name() { "this file" } else { file };
     Some(format!("it would also apply to the {} in {file}", other.title()))
 }
 

@@ -21,20 +21,20 @@ pub struct RewriteOptions {
 
 impl RewriteOptions {
     /// Returns the edited document. A pin that cannot be inserted in the file's syntax is omitted.
-    pub fn apply(self, document: &ParsedFile, clients: &[ClientUpgrade<'_>]) -> ParsedFile {
-        let mut current = document.clone();
+    pub fn apply(self, file: &ParsedFile, clients: &[ClientUpgrade<'_>]) -> ParsedFile {
+        let mut current = file.clone();
         if self.adopt {
             let removals = removable_entries(clients).into_iter().filter_map(|entry| entry.removal_edit());
             current = apply_changes(&current, removals.collect()).unwrap_or(current);
         }
-        if self.pin { PinnedFile::of(current, clients, document).document } else { current }
+        if self.pin { PinnedFile::of(current, clients, file).parsed } else { current }
     }
 }
 
 /// Returns the entries that repeat a default for every client of the file that reads them.
 fn removable_entries<'a>(clients: &[ClientUpgrade<'a>]) -> Vec<ClientEntry<'a>> {
     // Entry indices are local to each part of a file.
-    let entry = |client: &ClientUpgrade<'a>, index: usize| client.given.document.entry(index);
+    let entry = |client: &ClientUpgrade<'a>, index: usize| client.given.configured.entry(index);
     let mut entries: Vec<ClientEntry<'a>> = Vec::new();
     for client in clients {
         for new in client.adopt.iter().map(|index| entry(client, *index)) {

@@ -168,13 +168,8 @@ fn remove_milder_findings(new: &mut Vec<Finding>, gone: &mut Vec<Finding>) {
 
 /// Whether `finding` reports the start-up failure `refusal`. They are matched by rule or, if the failure
 /// comes from the framework, by key.
-pub fn reports_failure(
-    finding: &Finding,
-    refusal: &Refusal,
-    after: &Effective<'_>,
-    document: &Client,
-) -> bool {
-    rule_for_refusal(refusal, after, document).map_or_else(
+pub fn reports_failure(finding: &Finding, refusal: &Refusal, after: &Effective<'_>, client: &Client) -> bool {
+    rule_for_refusal(refusal, after, client).map_or_else(
         || {
             // The key in the file may have a prefix, as Spring's property names do.
             let matches_key = |in_file: &str, key: &str| {
@@ -198,15 +193,15 @@ impl Upgrade {
         let context = Context::of(&mut reading, &self.brokers)?;
         let requested = reading.tasks.iter().map(|task| task.input.shown.clone()).collect();
         let read = reading.read(notices);
-        let peers = Peers::load(read.iter().map(|(_, document)| &**document), &reading.lookup)?;
+        let peers = Peers::load(read.iter().map(|(_, parsed)| &**parsed), &reading.lookup)?;
 
         let mut report = Report::default();
         let mut files = Vec::new();
         let mut release_errors = Vec::new();
-        for (task, document) in read {
+        for (task, parsed) in read {
             // `--from` only specifies a release, and a pin could break a file of another library.
-            let classification = task.classify_with_detected_library(&document);
-            if ClientConfig::all(&document, &classification, task.applied.complete).is_empty() {
+            let classification = task.classify_with_detected_library(&parsed);
+            if ClientConfig::all(&parsed, &classification, task.applied.complete).is_empty() {
                 if task.input.named {
                     let path = &task.input.shown;
                     notices.note(&format!("{path}: no Kafka client ({})", classification.because));
@@ -214,7 +209,7 @@ impl Upgrade {
                 continue;
             }
 
-            if let Some(family) = endpoints.missing_family(&task, &document) {
+            if let Some(family) = endpoints.missing_family(&task, &parsed) {
                 reading.failed |= task.input.named;
                 let path = &task.input.shown;
                 notices.note(&format!(
@@ -223,7 +218,7 @@ impl Upgrade {
                 continue;
             }
 
-            let [from, to] = match endpoints.for_file(&task, &document) {
+            let [from, to] = match endpoints.for_file(&task, &parsed) {
                 Err(error @ (Error::NoReleaseInUse(_) | Error::UnclearReleaseInUse { .. }))
                     if !task.input.named =>
                 {
@@ -234,7 +229,7 @@ impl Upgrade {
             };
 
             report.files.push(ReportedFile::new(
-                &document,
+                &parsed,
                 &classification,
                 from,
                 &task.applied.client_because,
@@ -270,11 +265,11 @@ impl LoadedUpgrade {
         let mut subjects = Vec::new();
         for (index, UpgradeFile { task, classification, to, .. }) in self.files.iter().enumerate() {
             let configs = ClientConfig::all(
-                &self.report.files[FileId(index)].document,
+                &self.report.files[FileId(index)].parsed,
                 classification,
                 task.applied.complete,
             );
-            let in_family = configs.into_iter().filter(|subject| subject.document.family() == to.family());
+            let in_family = configs.into_iter().filter(|subject| subject.client.family() == to.family());
             subjects.extend(in_family.map(|subject| UpgradeSubject { file: FileId(index), subject }));
         }
         subjects
@@ -287,7 +282,7 @@ impl LoadedUpgrade {
             let UpgradeFile { from, to, .. } = self.files[file.0];
             for client_ref in ClientRef::all(subject, [from, to]) {
                 let is_first = clients.last().is_none_or(|last| {
-                    !std::ptr::eq(last.client_ref.document, client_ref.document)
+                    !std::ptr::eq(last.client_ref.configured, client_ref.configured)
                         || last.client_ref.subject.role != subject.role
                 });
                 clients.push(UpgradeCandidate { file: *file, client_ref, is_first });
@@ -312,10 +307,10 @@ impl LoadedUpgrade {
     fn compare_file<'a>(&'a self, clients: &'a [UpgradeCandidate<'a>]) -> Vec<ClientUpgrade<'a>> {
         let Some(first) = clients.first() else { return Vec::new() };
         let UpgradeFile { task, classification, from, to } = &self.files[first.file.0];
-        let document = &self.report.files[first.file].document;
-        let file = File { id: first.file, parsed: document, classification };
+        let parsed = &self.report.files[first.file].parsed;
+        let file = File { id: first.file, parsed, classification };
         let findings = self.context.findings_by_client(task, &file, [*from, *to].into_iter().collect());
-        let subjects = self.peers.for_file(document);
+        let subjects = self.peers.for_file(parsed);
         let peers: Vec<ClientRef<'_>> =
             subjects.iter().flat_map(|subject| ClientRef::all(subject, [*from, *to])).collect();
         clients.iter().map(|client| self.compare_client(client, clients, &peers, &file, &findings)).collect()
@@ -343,10 +338,10 @@ impl LoadedUpgrade {
 
         // Connectors and clients in code are each pinned separately.
         let is_in_code =
-            client_ref.document.layered().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
+            client_ref.configured.layered().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
         let is_pinned_separately = is_in_code || client_ref.subject.role == crate::kafka::Role::Connector;
         let is_affected = |other: &ClientRef<'_>| {
-            !is_pinned_separately || std::ptr::eq(other.document, client_ref.document)
+            !is_pinned_separately || std::ptr::eq(other.configured, client_ref.configured)
         };
         let others = file_clients.iter().filter(|other| !std::ptr::eq(*other, client));
         let others: Vec<ClientRef<'_>> = others
@@ -359,7 +354,7 @@ impl LoadedUpgrade {
         let failure = changes.after.as_ref().and_then(|after| Some((after, after.construction().refusal?)));
         let explains_failure = |finding: &&Finding| {
             let is_reported = |(after, refusal): &(&Effective<'_>, Refusal)| {
-                reports_failure(finding, refusal, after, client_ref.document)
+                reports_failure(finding, refusal, after, client_ref.configured)
             };
             finding.clients.contains(to) && failure.as_ref().is_some_and(is_reported)
         };
@@ -367,7 +362,7 @@ impl LoadedUpgrade {
         let options = &self.options;
         let mut adopt =
             if options.adopt { adopt::redundant_entries(&client_ref, from, to) } else { Vec::new() };
-        adopt.retain(|entry| peers::is_removable(client_ref.document.entry(*entry), peers, from, to));
+        adopt.retain(|entry| peers::is_removable(client_ref.configured.entry(*entry), peers, from, to));
 
         ClientUpgrade {
             file: client.file,
@@ -416,7 +411,7 @@ impl LoadedUpgrade {
     #[cfg(feature = "system")]
     pub(crate) fn may_edit(&self, id: FileId, clients: &[ClientUpgrade<'_>]) -> bool {
         let UpgradeFile { task, classification, to, .. } = &self.files[id.0];
-        let file = File { id, parsed: &self.report.file(id).document, classification };
+        let file = File { id, parsed: &self.report.file(id).parsed, classification };
         let editable = self.context.editable_parts(task, &file, VersionSet::one(*to));
         let mut edited =
             clients.iter().filter(|client| !client.pins.lines.is_empty() || !client.adopt.is_empty());
@@ -438,7 +433,7 @@ impl LoadedUpgrade {
         let path = &task.input.shown;
         let mut warnings = Vec::new();
         for requirement in task.applied.project.requirements(path.as_ref()) {
-            for required in requirement.newly_met_conditions(client.given.document, before, after) {
+            for required in requirement.newly_met_conditions(client.given.configured, before, after) {
                 warnings.push(format!(
                     "{path}: {} requires {required}, which holds on {} but not with the pinned behaviour of {}",
                     requirement.origin, client.to, client.from
@@ -470,15 +465,15 @@ impl LoadedUpgrade {
 
 /// Drops the pins that a profile-specific client inherits from its base configuration.
 fn drop_inherited_pins(clients: &mut [ClientUpgrade<'_>]) {
-    let application = |client: &ClientUpgrade<'_>| client.given.document.layered()?.application.id.clone();
+    let application = |client: &ClientUpgrade<'_>| client.given.configured.layered()?.application.id.clone();
     let (bases, variants): (Vec<usize>, Vec<usize>) = (0..clients.len())
         .filter(|index| application(&clients[*index]).is_some())
-        .partition(|index| clients[*index].given.document.profile().is_none());
+        .partition(|index| clients[*index].given.configured.profile().is_none());
 
     let key = |index: &usize| {
         let client = &clients[*index].given;
         let service = client
-            .document
+            .configured
             .layered()
             .and_then(|layered| layered.application.id.as_deref())
             .unwrap_or_default();

@@ -83,13 +83,13 @@ fn paths_to_check(inventory: &Inventory, sizer: &Sizer<'_>) -> HashSet<PathBuf> 
         reads_all_files && (has_no_root || inventory.cache.project().is_requested(&project.top))
     };
     let has_limit =
-        LazyCell::new(|| inventory.files.iter().any(|file| sets_transaction_limit(file.document.source())));
+        LazyCell::new(|| inventory.files.iter().any(|file| sets_transaction_limit(file.parsed.source())));
 
     let files =
         inventory.files.iter().filter(|file| file.is_checked() && file.parts().iter().any(sets_timeout));
     // If the run has loaded the whole project, a broker with a limit is among its files.
     let files = files.filter(|file| !is_project_loaded(file) || *has_limit);
-    files.map(|file| inventory.cache.path(file.document.source())).collect()
+    files.map(|file| inventory.cache.path(file.parsed.source())).collect()
 }
 
 fn sets_timeout(client: &Client) -> bool {

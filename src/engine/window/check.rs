@@ -212,7 +212,7 @@ impl WindowResults {
     fn report_status(&mut self, saved: &SavedClient<'_>, input: &Input, inventory: &Inventory) -> Fit {
         match &saved.window.status {
             WindowStatus::Fits | WindowStatus::Uncertain(_) | WindowStatus::CutShort => {
-                let part = saved.client.id.map(|id| id.document(&inventory.files));
+                let part = saved.client.id.map(|id| id.client(&inventory.files));
                 Fit::of_passing(&saved.window, part.and_then(Client::layered))
             }
             WindowStatus::Rejected => Fit::Rejected,
@@ -245,14 +245,14 @@ impl WindowResults {
         let SavedClient { located, client, .. } = *saved;
         let fit = ClientFit::new(&located.name, fit, &saved.window);
 
-        let merged = client.merged.iter().map(|id| id.document(&inventory.files).identity());
+        let merged = client.merged.iter().map(|id| id.client(&inventory.files).identity());
         for identity in merged.chain([&client.listed.identity]) {
             self.fits.clients.insert(Arc::clone(identity), fit.clone());
         }
 
         // The window of a writer also stands for the files that it loads.
         for id in &client.loaded_files {
-            let path = inventory.cache.path(inventory.files[id.file].document.source());
+            let path = inventory.cache.path(inventory.files[id.file].parsed.source());
             let file = producers.reading(&path).find(|other| other.id == *id);
             self.sized.extend(file.map(|file| file.listed.id()));
         }

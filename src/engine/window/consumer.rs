@@ -43,9 +43,12 @@ pub(super) fn add_paired(
     }
 
     let release = client.listed.releases.newest()?;
-    let consumers = client.consumers.iter().filter(|(_, document)| document.family() == release.family());
+    let consumers =
+        client.consumers.iter().filter(|(_, consumer_client)| consumer_client.family() == release.family());
     let consumers: Vec<_> = consumers
-        .map(|(task, document)| Participant::new(Role::Consumer, task, &task.input, document.clone()))
+        .map(|(task, consumer_client)| {
+            Participant::new(Role::Consumer, task, &task.input, consumer_client.clone())
+        })
         .collect();
     let mut consumers = group_by_loaded_file(&consumers);
     for consumer in &mut consumers {
@@ -72,10 +75,10 @@ pub(super) fn match_environments(
     participants: &mut [Participant],
     sizer: &mut Sizer<'_>,
 ) -> Result<Vec<Participant>, SizingError> {
-    let environments = |client: &Participant| Some(client.document.declared()?.environment_names());
+    let environments = |client: &Participant| Some(client.configured.declared()?.environment_names());
     let of_writer = timeout_owner(participants).and_then(environments).unwrap_or_default();
     let is_declared_consumer =
-        |client: &Participant| client.role == Role::Consumer && client.document.declared().is_some();
+        |client: &Participant| client.role == Role::Consumer && client.configured.declared().is_some();
     let Some(named) = participants.iter_mut().find(|client| is_declared_consumer(client)) else {
         return Ok(Vec::new());
     };

@@ -25,7 +25,7 @@ pub(crate) fn covered_clients<'a>(
     if let Some(id) = &located.pipeline.id {
         // A file and its only loader are one writer, so it is sized once, where its timeout is set.
         let loader = only_loader(located, &candidates);
-        if loader.iter().any(|branch| sets_timeout_in_code(branch.document())) {
+        if loader.iter().any(|branch| sets_timeout_in_code(branch.configured())) {
             return loader;
         }
         candidates.retain(|client| has_id(client, id));
@@ -79,7 +79,7 @@ fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient])
 
     let mut loaders = candidates.to_vec();
     loaders.retain(|client| {
-        file.document().is_loaded_by(client.document()) && TransactionUse::of(client).is_possible()
+        file.configured().is_loaded_by(client.configured()) && TransactionUse::of(client).is_possible()
     });
     let Some(first) = loaders.first() else { return Vec::new() };
 

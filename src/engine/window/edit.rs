@@ -145,10 +145,11 @@ impl<'a> TimeoutWriter<'a> {
     /// placeholder.
     fn changes_another_setting(&self, before: &Participant, after: &Participant) -> bool {
         let timeout = before.timeout_entry(self.release).map(|entry| entry.key);
-        let mut others = before.document.entries().map(|entry| entry.key).filter(|key| Some(*key) != timeout);
+        let mut others =
+            before.configured.entries().map(|entry| entry.key).filter(|key| Some(*key) != timeout);
         others.any(|key| {
             let [old, new] =
-                [before, after].map(|client| client.document.last(key).map(|entry| entry.marked_value()));
+                [before, after].map(|client| client.configured.last(key).map(|entry| entry.marked_value()));
             old != new
         })
     }
@@ -164,17 +165,17 @@ impl<'a> TimeoutWriter<'a> {
     /// Returns the candidate edits that set the timeout, least intrusive first.
     pub(super) fn possible_edits(&self, timeout: Millis) -> Vec<PossibleEdit> {
         let owner = &self.owner;
-        let document = &owner.document;
+        let client = &owner.configured;
         let value = timeout.get().to_string();
         let Some(key) = owner.new_timeout_key(self.release) else { return Vec::new() };
 
         // A declared client overrides a line of another file.
-        let entry = owner.timeout_entry_to_edit(self.release).filter(|entry| {
-            document.declared().is_none() || entry.source().name() == document.source().name()
-        });
+        let entry = owner
+            .timeout_entry_to_edit(self.release)
+            .filter(|entry| client.declared().is_none() || entry.source().name() == client.source().name());
 
         let local = |change: Change| {
-            let (source, span) = document.locate(change.span);
+            let (source, span) = client.locate(change.span);
             (source.clone(), Change { span, ..change })
         };
         let new_value = |(source, change)| PossibleEdit { source, change, is_new_line: false };
@@ -183,16 +184,16 @@ impl<'a> TimeoutWriter<'a> {
         let replaced = entry.and_then(|entry| entry.with_value(&value));
         let mut edits = Vec::from_iter(replaced.map(local).map(new_value));
 
-        let is_new_key = entry.is_none_or(|entry| entry.raw_key() != document.name_of(&key));
+        let is_new_key = entry.is_none_or(|entry| entry.raw_key() != client.name_of(&key));
         if is_new_key {
-            let added = document.with_entry(None, NewEntry::new(&key, &value));
+            let added = client.with_entry(None, NewEntry::new(&key, &value));
             edits.extend(added.map(local).map(new_line));
         }
 
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)).map(new_value));
-        if entry.is_none() && reader::is_source_code(document.source().file_name()) {
+        if entry.is_none() && reader::is_source_code(client.source().file_name()) {
             edits.extend(self.new_lines_for_code(&key, &value).into_iter().map(new_line));
-        } else if sets_timeout_in_code(document) {
+        } else if sets_timeout_in_code(client) {
             // The code may only pass on the file's value, or supply a default for it.
             let in_file = owner.file_for_new_lines.as_ref().and_then(|file| set_in_file(file, &key, &value));
             edits.extend(in_file);
@@ -203,7 +204,7 @@ impl<'a> TimeoutWriter<'a> {
     /// Returns the ways to add a setting to a client in code: first in a file that it loads, and then in the code itself.
     fn new_lines_for_code(&self, key: &str, value: &str) -> Vec<(Source, Change)> {
         let owner = &self.owner;
-        let document = &owner.document;
+        let client = &owner.configured;
         let mut lines = Vec::new();
 
         // A file that git ignores is refused, and so gives the reason if the code takes no line either.
@@ -213,12 +214,12 @@ impl<'a> TimeoutWriter<'a> {
             lines.extend(added.map(|change| (file.clone(), change)));
         }
 
-        lines.extend(insert_builder_call(document, key, value));
+        lines.extend(insert_builder_call(client, key, value));
 
         // A line that is indented further than the transactional id may be under another condition.
-        let anchor = document.last(key::TRANSACTIONAL_ID.name()).or_else(|| document.entries().next());
+        let anchor = client.last(key::TRANSACTIONAL_ID.name()).or_else(|| client.entries().next());
         let max_indentation = anchor.map(indentation);
-        let models = document.entries().rev().filter(|entry| Some(indentation(*entry)) <= max_indentation);
+        let models = client.entries().rev().filter(|entry| Some(indentation(*entry)) <= max_indentation);
         lines.extend(models.filter_map(|model| insert_similar_line(model, key, value)).take(3));
         lines
     }
@@ -226,11 +227,11 @@ impl<'a> TimeoutWriter<'a> {
 
 /// Returns the edit that gives a key this value in a properties file.
 fn set_in_file(file: &Source, key: &str, value: &str) -> Option<PossibleEdit> {
-    let document = reader::read(file.clone());
-    let entry = document.document().last(key);
+    let parsed = reader::read(file.clone());
+    let entry = parsed.document().last(key);
     let change = match entry {
         Some(entry) => entry.with_value(value),
-        None => document.document().with_entry(None, NewEntry::new(key, value)),
+        None => parsed.document().with_entry(None, NewEntry::new(key, value)),
     };
 
     Some(PossibleEdit { source: file.clone(), change: change?, is_new_line: entry.is_none() })

@@ -138,7 +138,7 @@ impl Sizer<'_> {
         // application may also have a broker, which this file does not configure.
         candidates.retain(|candidate| {
             !matches!(candidate.role, Role::Connector | Role::Broker)
-                || candidate.document.source().name() == input.shown
+                || candidate.configured.source().name() == input.shown
                 || role == Some(Role::Broker)
         });
 
@@ -168,7 +168,7 @@ impl Sizer<'_> {
                     role,
                     applied: self.lookup.settings_for(&input, notices)?,
                     input: input.clone(),
-                    document: file.clients()[0].clone(),
+                    configured: file.clients()[0].clone(),
                     loaders: Vec::new(),
                     file_for_new_lines: None,
                     is_found_by_place: false,
@@ -219,11 +219,11 @@ impl Sizer<'_> {
 
     /// Whether two clients are each seen to start as an application of its own.
     fn run_apart(&self, writer: &Participant, consumer: &Participant) -> bool {
-        let [first, second] = [writer, consumer].map(|part| part.document.identity());
+        let [first, second] = [writer, consumer].map(|part| part.configured.identity());
         if first.service_name().short == second.service_name().short && first.location == second.location {
             return false;
         }
-        [writer, consumer].into_iter().all(|part| starts_by_itself(&part.document, self.files()))
+        [writer, consumer].into_iter().all(|part| starts_by_itself(&part.configured, self.files()))
     }
 }
 

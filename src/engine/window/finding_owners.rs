@@ -14,8 +14,8 @@ impl Query {
     /// Whether a finding that `check` reports in `file` is about the writer, its input, or code that loads their files.
     pub(crate) fn is_affected_by(&self, finding: &Finding, file: &ParsedFile) -> bool {
         let name = file.source().name();
-        let has_line = |document: &Client| {
-            document.entries().any(|entry| {
+        let has_line = |configured: &Client| {
+            configured.entries().any(|entry| {
                 let (source, span) = entry.client().locate(entry.span());
                 source.name() == name && finding.span.is_some_and(|reported| span.contains(reported.start))
             })
@@ -28,7 +28,7 @@ impl Query {
                 finding.role() == Role::Shared || finding.role() == client.role || is_about_inner_client;
             // A source file can create several clients of one role.
             let is_of_other = reader::is_source_code(file.source().file_name())
-                && !has_line(&client.document)
+                && !has_line(&client.configured)
                 && file.parts().iter().any(has_line);
 
             has_role && !is_of_other && client.reads(file.source())

@@ -45,8 +45,8 @@ pub(super) fn check_files(
         }
 
         let task = Task { input: part.input.clone(), applied: part.applied.clone() };
-        let Ok(checked) = context.check_file(&task, &part.document.clone().into()) else { continue };
-        let secrets = Secrets::of_client(&part.document);
+        let Ok(checked) = context.check_file(&task, &part.configured.clone().into()) else { continue };
+        let secrets = Secrets::of_client(&part.configured);
 
         for finding in checked.findings {
             if gets_id_elsewhere && presumes_no_transactions(&finding) {
@@ -59,7 +59,7 @@ pub(super) fn check_files(
             }
 
             let about = affected_key.and_then(|(_, input)| *input);
-            let (source, span) = part.document.locate(finding.span.unwrap_or_default());
+            let (source, span) = part.configured.locate(finding.span.unwrap_or_default());
             let line = finding.span.is_some().then(|| source.line_at(span.start));
             let place = Some((source.name().to_owned(), line));
             let note = finding_to_note(&finding, |text| secrets.clean(text).into_owned());
@@ -71,7 +71,7 @@ pub(super) fn check_files(
 
 /// Whether linting `other` covers `part` too, because they are two roles of one file or of one client in it.
 fn is_linted_with(part: &Participant, other: &Participant) -> bool {
-    other.input == part.input && (!part.document.is_part() || other.document.is_same(&part.document))
+    other.input == part.input && (!part.configured.is_part() || other.configured.is_same(&part.configured))
 }
 
 /// Lints a synthetic configuration built from the values in `answer`. Rules that have already been reported
@@ -90,10 +90,10 @@ pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
     let maximum = (!answer.is_maximum_assumed()).then_some(answer.inputs.broker_max);
     let options = Options { facts: with_broker_max(BrokerFacts::default(), maximum), ..Options::default() };
     let findings = texts.into_iter().flat_map(|(role, text)| {
-        let document = reader::read(Source::new("", text.into_bytes()));
-        let classification = classify_as(&document, role, "");
+        let file = reader::read(Source::new("", text.into_bytes()));
+        let classification = classify_as(&file, role, "");
         check(
-            &File { id: FileId(0), parsed: &document, classification: &classification },
+            &File { id: FileId(0), parsed: &file, classification: &classification },
             // The brokers' limits are the same for every family.
             VersionSet::one(if client.family() == Family::Java { client } else { Version::NEWEST }),
             &options,

@@ -51,7 +51,7 @@ impl ClientFit {
         let query = window.newest();
         let needs_input = query.pipeline.as_ref().is_some_and(|located| located.must_find_consumer());
         let has_input = needs_input.then(|| query.consumers().next().is_some());
-        let path = query.writer().map(|writer| writer.document.source().name().into()).unwrap_or_default();
+        let path = query.writer().map(|writer| writer.configured.source().name().into()).unwrap_or_default();
         Self {
             pipeline: pipeline.into(),
             path,
@@ -152,7 +152,7 @@ fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
         return false;
     }
 
-    let Some(client) = query.owner().and_then(|owner| owner.document.layered()) else { return false };
+    let Some(client) = query.owner().and_then(|owner| owner.configured.layered()) else { return false };
     client.layers.iter().any(|layer| {
         layer.open_keys.is_some()
             && layer.is_open_for(key::TRANSACTION_TIMEOUT_MS.name())

@@ -20,8 +20,8 @@ pub(super) fn add_inputs(query: &mut Query, participants: &[Participant]) {
     let request = &mut query.request;
     request.driver.get_or_insert(Driver::Flink);
 
-    let Some(ExactlyOnceSink { limits, .. }) = ExactlyOnceSink::of(&producer.document) else {
-        let path = producer.document.source().name();
+    let Some(ExactlyOnceSink { limits, .. }) = ExactlyOnceSink::of(&producer.configured) else {
+        let path = producer.configured.source().name();
         let message = format!("{path} has no sink that is known to be exactly-once; the result assumes one");
         return request.notes.push(Note::warning(message));
     };

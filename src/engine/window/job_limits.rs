@@ -16,7 +16,7 @@ use crate::{
 };
 
 fn flink_job_limits(owner: Option<&Participant>) -> Option<&JobLimits> {
-    Some(&ExactlyOnceSink::of(&owner?.document)?.limits)
+    Some(&ExactlyOnceSink::of(&owner?.configured)?.limits)
 }
 
 /// Returns the duration and origin of a Flink option, if its value is known.

@@ -30,7 +30,7 @@ pub(super) fn add_key_and_notes(request: &mut Request, participants: &[Participa
     if !answer.has_transactions {
         return;
     }
-    let producer = participants.iter().find(|part| part.role == Role::Producer).map(|part| &part.document);
+    let producer = participants.iter().find(|part| part.role == Role::Producer).map(|part| &part.configured);
     let current = answer.judgement.as_ref().map(|assessment| assessment.timeout);
 
     // If transactions do not work, an error says so already.

@@ -88,9 +88,9 @@ impl LimitEdit {
     /// Returns the line and the text of each written setting.
     #[cfg(feature = "system")]
     pub(crate) fn written_lines(&self) -> Vec<(usize, String)> {
-        let document = reader::read(self.after.clone());
+        let file = reader::read(self.after.clone());
         let line_of =
-            |limit: &PauseLimit| document.document().entries().rfind(|entry| entry.raw_key() == limit.key);
+            |limit: &PauseLimit| file.document().entries().rfind(|entry| entry.raw_key() == limit.key);
         self.limits
             .iter()
             .filter_map(|limit| Some((line_of(limit)?.line, limit.required?.format_assignment(&limit.key))))
@@ -295,7 +295,7 @@ fn without_inherited_lines(candidates: &[Candidate<'_>]) -> Vec<LimitEdit> {
     let mut edits = Vec::new();
     for Candidate { edit, uses } in candidates {
         let is_inherited = |used: &LimitUse<'_>| {
-            let Some(declared) = used.client.document.declared() else { return false };
+            let Some(declared) = used.client.configured.declared() else { return false };
             let names = declared.files.iter().map(|layer| layer.file.name());
             let mut earlier =
                 names.take_while(|name| *name != edit.after.name()).filter_map(|name| by_name.get(name));
@@ -316,7 +316,7 @@ fn without_inherited_lines(candidates: &[Candidate<'_>]) -> Vec<LimitEdit> {
 
 /// Returns the file that takes a client's new limits.
 fn file_for_limits(client: &Participant) -> &Source {
-    client.file_for_new_lines.as_ref().unwrap_or(client.document.source())
+    client.file_for_new_lines.as_ref().unwrap_or(client.configured.source())
 }
 
 /// Whether a limit is one of this client. Several environments of a declared client can share its line.
@@ -329,7 +329,7 @@ fn has_limit(client: &Participant, limit: &PauseLimit, query: &Query) -> bool {
         let files = match resolved.entry(limit.id) {
             Some(entry) => [entry.source(); 2],
             // The line to paste is a call in the code, or else a line of the loaded file.
-            None => [client.document.source(), file_for_limits(client)],
+            None => [client.configured.source(), file_for_limits(client)],
         };
         Some(files.iter().any(|file| Some(file.name()) == limit.path.as_deref()))
     });
@@ -338,7 +338,7 @@ fn has_limit(client: &Participant, limit: &PauseLimit, query: &Query) -> bool {
 
 /// Whether a client's limits go in a plain properties file.
 fn is_editable(client: &Participant) -> bool {
-    if client.document.declared().is_some() {
+    if client.configured.declared().is_some() {
         return true;
     }
 
@@ -357,7 +357,7 @@ fn is_from_files(limit: &PauseLimit, query: &Query) -> bool {
 
 /// Returns the changes that give the `limits` their required values, unless another setting would change with one.
 fn changes_for(source: &Source, limits: &[PauseLimit]) -> Option<Vec<Change>> {
-    let document = reader::read(source.clone());
+    let file = reader::read(source.clone());
     let mut changes = Vec::new();
     // The new lines follow each other at the end of the file, so they form one change.
     let mut addition: Option<Change> = None;
@@ -365,7 +365,7 @@ fn changes_for(source: &Source, limits: &[PauseLimit]) -> Option<Vec<Change>> {
 
     for limit in limits {
         let value = limit.required?.get().to_string();
-        if let Some(entry) = document.document().entries().rfind(|entry| entry.raw_key() == limit.key) {
+        if let Some(entry) = file.document().entries().rfind(|entry| entry.raw_key() == limit.key) {
             let change = entry.with_value(&value)?;
             apply(source, change.clone())?.ok()?;
             changes.push(change);

@@ -35,7 +35,7 @@ pub(super) fn loading_writers<'a>(
 
     let mut writers = Vec::new();
     for client in producers.reading(&file.path) {
-        if !file.document().is_loaded_by(client.document()) || main_participant(client).role != role {
+        if !file.configured().is_loaded_by(client.configured()) || main_participant(client).role != role {
             continue;
         }
         match TransactionUse::of(client) {

@@ -49,7 +49,7 @@ impl<'a> RunningClient<'a> {
 
     fn loader_that_sets(self, release: Version, role: Role, key: KeyId) -> Option<&'a Participant> {
         let loader = self.loader?;
-        let file = self.participant.document.source().name();
+        let file = self.participant.configured.source().name();
 
         loader.read_as_written(release, role, |_, client| {
             (client.entry(key)?.source().name() != file).then_some(loader)
@@ -61,7 +61,7 @@ impl Participant {
     /// Returns this participant with those of its loaders among `clients` that may take part in the transaction.
     pub(super) fn with_loaders(&self, clients: &[Self]) -> Self {
         let is_loader =
-            |client: &&Self| client.role == self.role && self.document.is_loaded_by(&client.document);
+            |client: &&Self| client.role == self.role && self.configured.is_loaded_by(&client.configured);
         let mut loaders: Vec<_> = clients.iter().filter(is_loader).cloned().collect();
 
         if self.role != Role::Consumer {
@@ -92,14 +92,14 @@ impl Participant {
     /// Whether this is a consumer whose offsets code is seen to send in a transaction.
     pub(super) fn is_known_input(&self) -> bool {
         self.role == Role::Consumer
-            && self.document.layered().is_some_and(LayeredClient::has_certain_offset_link)
+            && self.configured.layered().is_some_and(LayeredClient::has_certain_offset_link)
     }
 
     /// Whether code is seen to send the offsets of `consumer` in this producer's transactions.
     pub(super) fn commits_offsets_of(&self, consumer: &Self) -> bool {
         let [producer_links, consumer_links] = [self, consumer].map(|participant| {
             let links =
-                participant.document.layered().into_iter().flat_map(|client| &client.commits.offset_links);
+                participant.configured.layered().into_iter().flat_map(|client| &client.commits.offset_links);
             links.filter(|link| link.is_certain)
         });
         producer_links.into_iter().any(|link| consumer_links.clone().any(|other| other.route == link.route))
@@ -132,10 +132,10 @@ impl Participant {
         }
 
         let is_loader = self
-            .document
+            .configured
             .layered()
             .is_some_and(|client| client.is_in_main_code() && client.loads(&self.input.shown));
-        is_loader || self.loaders.iter().any(|loader| sets_timeout_in_code(&loader.document))
+        is_loader || self.loaders.iter().any(|loader| sets_timeout_in_code(&loader.configured))
     }
 
     /// Whether both are the same client, and have their timeout from the same kind of place.
@@ -175,14 +175,14 @@ fn without_equal_inputs(consumers: &[Participant]) -> Vec<Participant> {
     let mut seen = HashSet::new();
     let mut distinct = Vec::new();
     for consumer in consumers {
-        let document = &consumer.document;
-        let entries = document.entries().filter(|entry| may_affect_input(entry.key));
+        let client = &consumer.configured;
+        let entries = client.entries().filter(|entry| may_affect_input(entry.key));
         let lines: Vec<_> = entries
             .map(|entry| (entry.key, entry.marked_value(), entry.source().name(), entry.line))
             .collect();
 
-        let is_partly_unknown = document.layered().is_some_and(LayeredClient::is_open);
-        if is_partly_unknown || seen.insert((lines, &document.identity().service, document.family())) {
+        let is_partly_unknown = client.layered().is_some_and(LayeredClient::is_open);
+        if is_partly_unknown || seen.insert((lines, &client.identity().service, client.family())) {
             distinct.push(consumer.clone());
         }
     }
@@ -192,13 +192,13 @@ fn without_equal_inputs(consumers: &[Participant]) -> Vec<Participant> {
 /// Moves each of the `clients` that loads the file of another into the loaders of that file.
 pub(super) fn group_by_loaded_file(clients: &[Participant]) -> Vec<Participant> {
     let in_code: Vec<_> = clients.iter().filter(|client| client.is_in_main_code()).cloned().collect();
-    let files: Vec<_> = clients.iter().filter(|client| client.document.is_whole_file()).collect();
+    let files: Vec<_> = clients.iter().filter(|client| client.configured.is_whole_file()).collect();
 
     let mut grouped = Vec::new();
     for client in clients {
         if !client.is_in_main_code() {
             grouped.push(client.with_loaders(&in_code));
-        } else if !files.iter().any(|file| file.document.is_loaded_by(&client.document)) {
+        } else if !files.iter().any(|file| file.configured.is_loaded_by(&client.configured)) {
             grouped.push(client.clone());
         }
     }

@@ -42,7 +42,7 @@ impl Obstacle {
             let reason = query.evidence.reason().unwrap_or("the client belongs to a test");
             return Some(Self::Other(format!("{reason}; set it yourself")));
         }
-        if owner.document.identity().rendered.is_some() {
+        if owner.configured.identity().rendered.is_some() {
             return Some(Self::Other(
                 "the client comes from a rendered chart or overlay; set it yourself".into(),
             ));
@@ -67,15 +67,19 @@ impl Obstacle {
 impl Participant {
     /// Returns a line that may set the timeout instead of the client's files, such as a variable in a start script.
     pub(crate) fn timeout_override(&self) -> Option<&Override> {
-        self.document.layered()?.overrides.iter().find(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name())
+        self.configured
+            .layered()?
+            .overrides
+            .iter()
+            .find(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name())
     }
 
     fn obstacle_in_files(&self, query: &Query) -> Option<String> {
-        if self.document.is_utf16() {
+        if self.configured.is_utf16() {
             return Some("the file is UTF-16, so the client reads none of its keys; save it as UTF-8".into());
         }
 
-        let declared = self.document.declared()?;
+        let declared = self.configured.declared()?;
         let entry = self.timeout_entry(query.request.client)?;
         let later_files = declared.files.iter().rev().take_while(|layer| !layer.is_own);
         let name = later_files.map(|layer| layer.file.name()).find(|name| entry.source().name() == *name)?;

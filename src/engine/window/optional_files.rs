@@ -34,7 +34,7 @@ impl Sizer<'_> {
 
         let ignored = owner.loaders.iter().chain([owner]).find_map(|client| {
             let entry = client.timeout_entry(release)?;
-            let is_in_other_file = entry.source().name() != owner.document.source().name();
+            let is_in_other_file = entry.source().name() != owner.configured.source().name();
             (is_in_other_file && self.may_be_lost(entry, client)).then_some(entry)
         });
         let Some(entry) = ignored else { return };
@@ -51,7 +51,7 @@ impl Sizer<'_> {
         if !self.is_ignored(entry.source()) {
             return false;
         }
-        let layers = client.document.layered().into_iter().flat_map(|client| &client.layers);
+        let layers = client.configured.layered().into_iter().flat_map(|client| &client.layers);
         let (ignored, tracked): (Vec<_>, Vec<_>) = layers
             .filter_map(|layer| layer.document.as_ref())
             .partition(|file| self.is_ignored(file.source()));
@@ -81,7 +81,7 @@ impl Sizer<'_> {
 impl Participant {
     /// Returns the files that a client in code loads in all of its branches, in the order of loading.
     pub(crate) fn always_loaded_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
-        let in_code = self.document.layered().filter(|client| client.is_in_main_code());
+        let in_code = self.configured.layered().filter(|client| client.is_in_main_code());
         let layers = in_code.into_iter().flat_map(|client| &client.layers);
         layers
             .filter(|layer| !layer.is_conditional)
@@ -94,7 +94,7 @@ impl Participant {
 
     /// Returns the names of the files that this branch of the code loads, and another does not.
     pub(super) fn conditional_files(&self) -> Vec<String> {
-        let layers = self.document.layered().into_iter().flat_map(|client| &client.layers);
+        let layers = self.configured.layered().into_iter().flat_map(|client| &client.layers);
         let documents =
             layers.filter(|layer| layer.is_conditional).filter_map(|layer| layer.document.as_ref());
         documents.map(|document| document.source().name().to_owned()).collect()

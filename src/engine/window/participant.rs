@@ -36,7 +36,7 @@ pub(crate) struct Participant {
     pub(crate) applied: Arc<FileSettings>,
     /// The input file through which this participant was found.
     pub(crate) input: Input,
-    pub(crate) document: Client,
+    pub(crate) configured: Client,
     /// The clients in code that load this plain file, and may replace its values.
     pub(super) loaders: Vec<Self>,
     /// For a sized client in code, the plain file that takes its new lines, if it loads one.
@@ -69,19 +69,19 @@ pub(super) enum TimeoutSource {
 
 impl Participant {
     pub(crate) fn key(&self) -> ParticipantKey {
-        let document = &self.document;
+        let client = &self.configured;
         ParticipantKey {
             role: self.role,
-            file: document.source().name().to_owned(),
-            label: document.label(),
-            variable: document.layered().and_then(|client| client.code.variable.clone()),
-            connector: document.last("name").map(|name| name.marked_value().to_owned()),
+            file: client.source().name().to_owned(),
+            label: client.label(),
+            variable: client.layered().and_then(|layered| layered.code.variable.clone()),
+            connector: client.last("name").map(|name| name.marked_value().to_owned()),
         }
     }
 
     /// Returns the id that the client has in all of its profiles and environments.
     pub(super) fn stable_id(&self) -> String {
-        let identity = self.document.identity();
+        let identity = self.configured.identity();
         identity.without_location(&identity.id(Some(self.role), None))
     }
 
@@ -91,18 +91,18 @@ impl Participant {
             Role::Streams => "Streams application",
             role => role.name(),
         };
-        let label = match self.document.layered() {
+        let label = match self.configured.layered() {
             Some(client) if client.code.call.is_some() => client.code.variable.clone(),
-            _ => self.document.label(),
+            _ => self.configured.label(),
         };
 
         let label =
             label.filter(|label| label != kind).map(|label| format!(" ({label})")).unwrap_or_default();
-        format!("the {kind} in {}{label}", self.document.source().name())
+        format!("the {kind} in {}{label}", self.configured.source().name())
     }
 
-    pub(crate) fn new(role: Role, task: &Task, input: &Input, document: Client) -> Self {
-        let release = task.applied.releases_for(&document);
+    pub(crate) fn new(role: Role, task: &Task, input: &Input, client: Client) -> Self {
+        let release = task.applied.releases_for(&client);
         let applied = Arc::new(FileSettings {
             clients: release.clients,
             client_because: release.because,
@@ -113,7 +113,7 @@ impl Participant {
             role,
             applied,
             input: input.clone(),
-            document,
+            configured: client,
             loaders: Vec::new(),
             file_for_new_lines: None,
             is_found_by_place: false,
@@ -121,11 +121,8 @@ impl Participant {
     }
 
     /// Returns a participant for each role of a configuration that was found through `input`.
-    pub(super) fn all_of(
-        Configuration { task, document, roles }: &Configuration,
-        input: &Input,
-    ) -> Vec<Self> {
-        roles.iter().map(|role| Self::new(*role, task, input, document.clone())).collect()
+    pub(super) fn all_of(Configuration { task, client, roles }: &Configuration, input: &Input) -> Vec<Self> {
+        roles.iter().map(|role| Self::new(*role, task, input, client.clone())).collect()
     }
 
     /// Loads every participant that a file contributes to, starting with those listed under the file itself.
@@ -157,7 +154,11 @@ impl Participant {
 
     /// Returns the files that configure the participant, some of them more than once.
     pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
-        self.document.layered().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])
+        self.configured
+            .layered()
+            .into_iter()
+            .flat_map(LayeredClient::sources)
+            .chain([self.configured.source()])
     }
 
     pub(super) fn reads(&self, file: &Source) -> bool {
@@ -166,31 +167,31 @@ impl Participant {
 
     /// Whether this is a declared producer or Streams application, which is sized in each of its environments.
     pub(crate) fn is_declared_writer(&self) -> bool {
-        self.document.declared().is_some() && matches!(self.role, Role::Producer | Role::Streams)
+        self.configured.declared().is_some() && matches!(self.role, Role::Producer | Role::Streams)
     }
 
     pub(crate) fn has_plain_files(&self) -> bool {
-        has_plain_files(&self.document)
+        has_plain_files(&self.configured)
     }
 
     /// Whether code outside tests creates the client.
     pub(crate) fn is_in_main_code(&self) -> bool {
-        self.document.layered().is_some_and(LayeredClient::is_in_main_code)
+        self.configured.layered().is_some_and(LayeredClient::is_in_main_code)
     }
 
     pub(crate) fn is_flink(&self) -> bool {
-        Host::of(&self.document) == Some(Host::Flink)
+        Host::of(&self.configured) == Some(Host::Flink)
     }
 
     /// Whether configuration that could not be read may override `key`.
     pub(crate) fn may_override(&self, key: &str) -> bool {
-        let document = &self.document;
-        let is_unread = || is_source_code(document.source().file_name()) || !document.gaps().is_empty();
-        document.layered().map_or_else(is_unread, |client| client.may_override(key))
+        let client = &self.configured;
+        let is_unread = || is_source_code(client.source().file_name()) || !client.gaps().is_empty();
+        client.layered().map_or_else(is_unread, |layered| layered.may_override(key))
     }
 
     pub(crate) fn has_transactional_id(&self) -> bool {
-        self.document.has_transactional_id()
+        self.configured.has_transactional_id()
     }
 
     /// Whether a saved window may be right that Flink or code gives this producer a transactional id.
@@ -221,7 +222,7 @@ impl Participant {
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> T,
     ) -> Option<T> {
         let configs =
-            ClientConfig::of(&self.document, &classify_client_as(&self.document, self.role, ""), false);
+            ClientConfig::of(&self.configured, &classify_client_as(&self.configured, self.role, ""), false);
         let config = configs.first()?;
         let clients = config.resolve(release);
 
@@ -256,7 +257,7 @@ impl Participant {
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> Option<T>,
     ) -> Option<T> {
         let configs =
-            ClientConfig::of(&self.document, &classify_client_as(&self.document, self.role, ""), false);
+            ClientConfig::of(&self.configured, &classify_client_as(&self.configured, self.role, ""), false);
         let config = configs.first()?;
         let without_outside_sources = config.as_written();
         let clients = without_outside_sources.as_ref().unwrap_or(config).resolve(release);
@@ -269,7 +270,7 @@ impl Participant {
 
     /// Whether this is a worker whose policy forbids connectors to override the timeout.
     fn forbids_override(&self) -> bool {
-        let rejects = |release| rejects_override(&self.document, key::TRANSACTION_TIMEOUT_MS, release);
+        let rejects = |release| rejects_override(&self.configured, key::TRANSACTION_TIMEOUT_MS, release);
         self.role == Role::ConnectWorker && self.applied.clients.newest().is_some_and(rejects)
     }
 
@@ -289,11 +290,11 @@ impl Participant {
     pub(crate) fn timeout_entry(&self, release: Version) -> Option<ClientEntry<'_>> {
         let index =
             self.resolve(release, |_, client| client.entry(key::TRANSACTION_TIMEOUT_MS).map(|at| at.index));
-        Some(self.document.entry(index??))
+        Some(self.configured.entry(index??))
     }
 
     pub(super) fn timeout_source(&self) -> TimeoutSource {
-        match timeout_in_code(&self.document) {
+        match timeout_in_code(&self.configured) {
             None => TimeoutSource::Files,
             Some(entry) if entry.known_value().is_some() => TimeoutSource::Code,
             Some(_) => TimeoutSource::UnknownInCode,
@@ -428,7 +429,7 @@ pub(crate) fn select_for_role(
     let producer = transactional_producer(participants);
     let preference = |candidate: &Participant| {
         let closeness =
-            producer.map(|producer| Closeness::of(&producer.document, false, &candidate.document));
+            producer.map(|producer| Closeness::of(&producer.configured, false, &candidate.configured));
         (candidate.has_transactional_id(), closeness)
     };
 
@@ -438,10 +439,10 @@ pub(crate) fn select_for_role(
     let with_loaders = picked.with_loaders(participants);
 
     let count = candidates.clone().filter(|candidate| counts_as_choice(candidate, picked)).count();
-    let is_declared_consumer = role == Role::Consumer && picked.document.declared().is_some();
+    let is_declared_consumer = role == Role::Consumer && picked.configured.declared().is_some();
     let uses_all = picked.is_declared_writer() || is_declared_consumer;
     if count > 1 && role != Role::Broker && !uses_all {
-        let has_profiles = candidates.clone().any(|candidate| candidate.document.profile().is_some());
+        let has_profiles = candidates.clone().any(|candidate| candidate.configured.profile().is_some());
         notices.note(&describe_choice(picked, count, has_profiles));
     }
     Some(with_loaders)
@@ -450,21 +451,21 @@ pub(crate) fn select_for_role(
 /// Whether `candidate` is one of the configurations from which `picked` was chosen.
 fn counts_as_choice(candidate: &Participant, picked: &Participant) -> bool {
     // The clients that load a file are not alternatives to it, or to each other: all of them are sized.
-    if picked.document.is_loaded_by(&candidate.document) {
+    if picked.configured.is_loaded_by(&candidate.configured) {
         return false;
     }
-    if picked.needs_loaders_sized() && !picked.document.is_same(&candidate.document) {
+    if picked.needs_loaders_sized() && !picked.configured.is_same(&candidate.configured) {
         return false;
     }
-    !only_refers_to(&candidate.document, picked.document.source())
+    !only_refers_to(&candidate.configured, picked.configured.source())
 }
 
 /// Says that `picked` is used, of `count` configurations with its role.
 fn describe_choice(picked: &Participant, count: usize, has_profiles: bool) -> String {
-    let path = picked.document.source().name();
+    let path = picked.configured.source().name();
     let role = picked.role;
     let unlabelled = if has_profiles { "no profile" } else { "the first" };
-    let label = picked.document.label().unwrap_or_else(|| unlabelled.into());
+    let label = picked.configured.label().unwrap_or_else(|| unlabelled.into());
     let hint = if has_profiles { "; select another with --profile" } else { "" };
     format!("{path}: using one of {count} {role} configurations ({label}){hint}")
 }

@@ -406,7 +406,7 @@ impl<'a> LimitSearch<'a> {
     fn broker_side_protocol(&self) -> Option<&'static str> {
         let consumer = self.consumer?.with_all_settings();
         if consumer.role == Role::Streams {
-            let protocol = consumer.document.last(key::GROUP_PROTOCOL.name())?;
+            let protocol = consumer.configured.last(key::GROUP_PROTOCOL.name())?;
             return protocol
                 .known_value()
                 .is_some_and(|value| value.trim().eq_ignore_ascii_case("streams"))
@@ -424,7 +424,7 @@ impl<'a> LimitSearch<'a> {
         // Streams reads the key itself, and does not pass it to its consumer.
         if consumer.role == Role::Streams {
             return consumer
-                .document
+                .configured
                 .last(key::GROUP_PROTOCOL.name())
                 .is_some_and(|entry| is_placeholder(entry.marked_value()));
         }
@@ -443,7 +443,7 @@ impl<'a> LimitSearch<'a> {
             |key: &str| key.ends_with("bootstrap.servers") || key.ends_with("metadata.broker.list");
 
         let clients = self.consumer.into_iter().chain(self.producer).map(RunningClient::with_all_settings);
-        let mut entries = clients.flat_map(|client| client.document.entries());
+        let mut entries = clients.flat_map(|client| client.configured.entries());
         entries.any(|entry| is_address(entry.key) && event_hubs::is_address(entry.marked_value()))
     }
 
@@ -543,17 +543,17 @@ impl<'a> LimitSearch<'a> {
                 Millis::new(client.effective.setting(key)?.number_under_classic_protocol()?),
             );
             let entry = client.entry(key);
-            let source = entry.map_or(owner.document.source(), |entry| entry.source());
+            let source = entry.map_or(owner.configured.source(), |entry| entry.source());
             limit.path = Some(source.name().into());
             limit.line_number = entry.map(|entry| entry.line);
             limit.is_certain = self.is_known_client(role) && !self.may_differ(role, key, entry.is_some());
             limit.key = match entry {
                 Some(entry) if is_source_code(source.file_name()) => entry.key.into(),
                 Some(entry) => entry.raw_key().into(),
-                None => owner.document.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
+                None => owner.configured.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
             };
 
-            if let Some(template) = line_template(&owner.document, entry, &limit.key) {
+            if let Some(template) = line_template(&owner.configured, entry, &limit.key) {
                 limit.template = template;
                 return Some(limit);
             }

@@ -442,7 +442,7 @@ impl<'a> Planner<'a> {
         let mut current = owner.clone();
         if let Some(branches) = self.round.reloaded.as_ref().and_then(|readers| readers.get(&owner.key())) {
             let same = branches.iter().find(|branch| branch_of(branch) == branch_of(owner));
-            current.document = same.unwrap_or(&branches[0]).document.clone();
+            current.configured = same.unwrap_or(&branches[0]).configured.clone();
         }
         TimeoutWriter::new(self.sizer, &self.round.trials, current, query.request.client)
     }
@@ -593,11 +593,11 @@ fn describe_refusal(window: &CheckedWindow<'_>, refusal: &EditRefusal) -> String
     let release = query.request.client;
     let place = match owner.timeout_entry(release) {
         Some(entry) => format!("{}:{}", entry.source().name(), entry.line),
-        None => owner.document.source().name().into(),
+        None => owner.configured.source().name().into(),
     };
     // A client that cannot read its file has no key for the timeout.
     let setting = match owner.new_timeout_key(release) {
-        Some(key) => timeout.format_assignment(&owner.document.name_of(&key)),
+        Some(key) => timeout.format_assignment(&owner.configured.name_of(&key)),
         None => assignment(window, timeout),
     };
     format!("{place}: {setting} was not written: {}", refusal.reason())

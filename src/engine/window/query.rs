@@ -157,7 +157,7 @@ impl Query {
 
     /// Returns the file and line at which code sets the writer's timeout.
     pub(crate) fn place_of_timeout_in_code(&self) -> Option<String> {
-        let entry = timeout_in_code(&self.owner()?.document)?;
+        let entry = timeout_in_code(&self.owner()?.configured)?;
         Some(format!("{}:{}", entry.source().name(), entry.line))
     }
 
@@ -198,7 +198,7 @@ impl Query {
         let writer = self.writer()?;
         let inner = writer
             .resolve(self.request.client, |_, client| client.inner.map(|inner| inner.qualified_name()))?;
-        let identity = writer.document.identity();
+        let identity = writer.configured.identity();
         Some(identity.without_location(&identity.id(Some(Role::Producer), inner)))
     }
 
@@ -232,7 +232,7 @@ impl Query {
     /// adds the transactional id.
     pub(crate) fn may_have_transactions(&self) -> bool {
         let Some(owner) = self.owner() else { return false };
-        Host::of(&owner.document).is_none()
+        Host::of(&owner.configured).is_none()
             || TransactionUse::of_settings(owner, Some(self.request.client)).is_possible()
     }
 

@@ -115,19 +115,19 @@ impl<'a> Reloader<'a> {
         changed: &Source,
         end: usize,
     ) -> Option<&'static str> {
-        let layers = client.document.layered()?;
+        let layers = client.configured.layered()?;
         if layers.application.shared_files.iter().any(|file| file.name() == changed.name()) {
             return Some("the other services of the config server");
         }
 
         // `--profile` leaves the other profiles and environments out of the run.
         sizer.lookup.profiles.as_ref()?;
-        if client.document.declared().is_some_and(|declared| declared.shares_last_file) {
+        if client.configured.declared().is_some_and(|declared| declared.shares_last_file) {
             return Some("the other environments; give this one a file of its own");
         }
         let is_in_profile = !profiles_at(changed, end).is_empty()
             || layers.application.profiles.served_files.iter().any(|(name, _)| name == changed.name());
-        (client.document.profile().is_some() && !is_in_profile).then_some("the other profiles")
+        (client.configured.profile().is_some() && !is_in_profile).then_some("the other profiles")
     }
 }
 
@@ -188,14 +188,14 @@ impl EditReach {
 
     /// Whether a reader is a client of its own in production. A file that code loads is a layer of that code's client.
     fn runs(&self, reader: &Participant) -> bool {
-        let document = &reader.document;
-        if document.layered().is_some_and(|client| client.is_test || client.is_unused) {
+        let client = &reader.configured;
+        if client.layered().is_some_and(|layered| layered.is_test || layered.is_unused) {
             return false;
         }
 
         // Only a whole file can be loaded. Testing that first saves a search of all readers for each client.
         let mut readers = self.before.values().flatten();
-        !document.is_whole_file() || !readers.any(|other| document.is_loaded_by(&other.document))
+        !client.is_whole_file() || !readers.any(|other| client.is_loaded_by(&other.configured))
     }
 
     /// Returns each branch of a client before and after the edit.
@@ -221,7 +221,11 @@ impl ValueChange {
     fn between(before: &Participant, after: &Participant) -> Self {
         let Some(release) = before.applied.clients.newest() else { return Self::None };
         let [old, new] = [before, after].map(|client| {
-            ClientConfig::of(&client.document, &classify_client_as(&client.document, client.role, ""), false)
+            ClientConfig::of(
+                &client.configured,
+                &classify_client_as(&client.configured, client.role, ""),
+                false,
+            )
         });
         let [old, new] = [&old, &new]
             .map(|configs| configs.iter().flat_map(|config| config.resolve_known_settings(None, release)));

@@ -26,8 +26,8 @@ pub(super) fn is_selected_by_request(client: &DeployedClient, producers: &Deploy
 
 /// Whether writers outside tests refer to a client's source file, so that a window for that file would cover them too.
 pub(crate) fn has_referrers(client: &DeployedClient, producers: &DeployedClients) -> bool {
-    let (_, document) = &client.config;
-    let file = document.source();
+    let (_, configured) = &client.config;
+    let file = configured.source();
     let is_referring_writer = |other: &DeployedClient| {
         let (_, other_document) = &other.config;
         only_refers_to(other_document, file) && other.listed.evidence != EvidenceLevel::Test && writes(other)

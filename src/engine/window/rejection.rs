@@ -278,9 +278,9 @@ fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(
     let worker = query.participants.iter().filter(|participant| participant.role == Role::ConnectWorker);
     let mut timeouts =
         [owner].into_iter().chain(worker).filter_map(|participant| participant.timeout_entry(release));
-    let mut switches = TRANSACTION_SWITCHES.iter().filter_map(|key| owner.document.last(key));
+    let mut switches = TRANSACTION_SWITCHES.iter().filter_map(|key| owner.configured.last(key));
     let sink = || {
-        let at = &ExactlyOnceSink::of(&owner.document)?.guarantee;
+        let at = &ExactlyOnceSink::of(&owner.configured)?.guarantee;
         Some((inventory.index_of(&at.source)?, at.span))
     };
     let deciding = || {

@@ -46,9 +46,9 @@ pub(super) fn reload(
 
     let mut readers = Readers::new();
     for (task, file) in files {
-        for (document, classification) in classify(&file).zip_clients(&file) {
+        for (configured, classification) in classify(&file).zip_clients(&file) {
             for role in classification.roles() {
-                let reader = Participant::new(role, &task, &task.input, document.clone());
+                let reader = Participant::new(role, &task, &task.input, configured.clone());
                 readers.entry(reader.key()).or_default().push(reader);
             }
         }
@@ -61,15 +61,15 @@ pub(super) fn reload(
 
     // A flag or a pipeline may have given a file a role that its content does not show.
     for &client in clients {
-        if client.document.is_part() || readers.contains_key(&client.key()) {
+        if client.configured.is_part() || readers.contains_key(&client.key()) {
             continue;
         }
         let text = texts.iter().rfind(|text| text.name() == client.input.shown);
-        let document = match text {
+        let configured = match text {
             Some(&text) => reader::read(text.clone()).whole().clone(),
-            None => client.document.clone(),
+            None => client.configured.clone(),
         };
-        readers.insert(client.key(), vec![Participant { document, ..client.clone() }]);
+        readers.insert(client.key(), vec![Participant { configured, ..client.clone() }]);
     }
     Ok(readers)
 }

@@ -50,7 +50,7 @@ struct AllowedTimeouts {
 
 impl AllowedTimeouts {
     fn of(owner: &Participant) -> Self {
-        let requirements = owner.applied.project.requirements(owner.document.source().name().as_ref());
+        let requirements = owner.applied.project.requirements(owner.configured.source().name().as_ref());
 
         let mut ranges = vec![(i64::MIN, i64::MAX)];
         let mut demands = Vec::new();
@@ -74,9 +74,9 @@ impl AllowedTimeouts {
 /// since every profile may inherit it.
 fn applies_to(requirement: &Requirement, owner: &Participant) -> bool {
     let is_required = |name: &str| requirement.profiles.iter().any(|required| required == name);
-    requirement.covers_service(owner.document.identity().service_name())
+    requirement.covers_service(owner.configured.identity().service_name())
         && (requirement.profiles.is_empty()
-            || owner.document.profile().is_none_or(|names| names.split(',').any(is_required)))
+            || owner.configured.profile().is_none_or(|names| names.split(',').any(is_required)))
 }
 
 fn allowed_ranges(allowed: &ValueConstraint) -> Vec<(i64, i64)> {

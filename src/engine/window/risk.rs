@@ -70,5 +70,5 @@ impl Risk {
 
 /// Flink generates the transactional id, so the file of its producer has none. An `owner` without a driver is a producer.
 fn may_be_loaded_by_flink(owner: &Participant) -> bool {
-    owner.document.layered().is_none_or(|client| client.has_whole_files) && !owner.has_transactional_id()
+    owner.configured.layered().is_none_or(|client| client.has_whole_files) && !owner.has_transactional_id()
 }

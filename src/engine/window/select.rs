@@ -269,7 +269,7 @@ impl SavedWindow {
             None => ListedClient {
                 releases: owner.applied.clients,
                 ..ListedClient::unresolved(
-                    &owner.document,
+                    &owner.configured,
                     None,
                     "it has no producer".into(),
                     EvidenceLevel::Observed,

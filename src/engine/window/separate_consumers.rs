@@ -101,7 +101,7 @@ impl Query {
 
 /// Returns the file that stands for a consumer in all of its environments, and for the code that loads it.
 fn own_file(consumer: &Participant) -> &str {
-    let declared = consumer.document.declared().and_then(|declared| declared.own_files().next());
+    let declared = consumer.configured.declared().and_then(|declared| declared.own_files().next());
     declared.or(consumer.file_for_new_lines.as_ref()).map_or(&consumer.input.shown, |file| file.name())
 }
 

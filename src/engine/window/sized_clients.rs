@@ -26,12 +26,12 @@ impl Query {
 
         // A window covers the profiles and environments that read its file.
         if client.role == writer.role && client.stable_id() == writer.stable_id() {
-            return client.reads(writer.document.source());
+            return client.reads(writer.configured.source());
         }
 
         self.covers_all_loaders()
             && client.role == writer.role
-            && writer.document.is_loaded_by(&client.document)
+            && writer.configured.is_loaded_by(&client.configured)
             && TransactionUse::of_settings(client, Some(self.request.client)) == TransactionUse::Configured
     }
 
@@ -48,7 +48,8 @@ impl Query {
 
         self.consumers().any(|input| {
             let is_its_loader = || {
-                input.document.is_loaded_by(&client.document) && self.is_input_among_loaders(input, client)
+                input.configured.is_loaded_by(&client.configured)
+                    && self.is_input_among_loaders(input, client)
             };
             input.key() == client.key() || self.is_in_covered_environment(input, client) || is_its_loader()
         })
@@ -56,11 +57,11 @@ impl Query {
 
     /// Whether `client` is the `input` in another environment, and the window covers the writer in all of its environments.
     fn is_in_covered_environment(&self, input: &Participant, client: &Participant) -> bool {
-        let Some(writer) = self.writer().map(|writer| &writer.document) else { return false };
+        let Some(writer) = self.writer().map(|writer| &writer.configured) else { return false };
         let first_file = writer.declared().and_then(|declared| declared.own_files().next());
 
         first_file.is_some_and(|file| file.name() == writer.source().name())
-            && input.document.declared().is_some()
+            && input.configured.declared().is_some()
             && client.stable_id() == input.stable_id()
     }
 
@@ -70,7 +71,7 @@ impl Query {
         if !first.is_known_input() {
             // No code is seen to send the offsets, so the consumer group decides.
             let [first_group, loader_group] = [first, loader]
-                .map(|client| client.document.last("group.id").map(|entry| entry.marked_value()));
+                .map(|client| client.configured.last("group.id").map(|entry| entry.marked_value()));
             return first_group == loader_group;
         }
 

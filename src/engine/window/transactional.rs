@@ -35,9 +35,7 @@ pub(crate) fn participants_of(
     let frameworks = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker];
     let role = frameworks.into_iter().find(|role| roles.contains(role)).unwrap_or(Role::Producer);
     let configs = std::iter::once((role, config)).chain(worker.map(|worker| (Role::ConnectWorker, worker)));
-    configs
-        .map(|(role, (task, document))| Participant::new(role, task, &task.input, document.clone()))
-        .collect()
+    configs.map(|(role, (task, client))| Participant::new(role, task, &task.input, client.clone())).collect()
 }
 
 /// The evidence that a client uses transactions.
@@ -79,7 +77,7 @@ impl TransactionUse {
         match is_configured_for_transactions(row, participants) {
             Some(true) => Self::Configured,
             Some(false) => Self::RuledOut,
-            None if mentions_transactional_id(row, &participants[0].document) => Self::Mentioned,
+            None if mentions_transactional_id(row, &participants[0].configured) => Self::Mentioned,
             None => Self::Possible,
         }
     }
@@ -89,7 +87,7 @@ impl TransactionUse {
 /// unknown.
 pub(crate) fn is_writer(
     row: &ListedClient,
-    document: &Client,
+    client: &Client,
     participants: impl FnOnce() -> Vec<Participant>,
 ) -> bool {
     if row.role != Some(Role::Producer) {
@@ -97,7 +95,7 @@ pub(crate) fn is_writer(
     }
     // Spring may also send outside transactions, which makes the answer no although it has an id.
     if row.has_guarantee_as_written(DeliveryGuarantee::Transactional) == Some(false)
-        && !document.has_transactional_id()
+        && !client.has_transactional_id()
     {
         return false;
     }
@@ -110,9 +108,9 @@ pub(crate) fn is_writer(
 
 /// Like [`is_writer`], and also true for a framework that is configured for transactions.
 pub(super) fn writes(client: &DeployedClient) -> bool {
-    let (_, document) = &client.config;
+    let (_, configured) = &client.config;
     TransactionUse::of(client) == TransactionUse::Configured
-        || is_writer(&client.listed, document, || participants(client))
+        || is_writer(&client.listed, configured, || participants(client))
 }
 
 /// Whether anything suggests that a producer without a known transactional id uses transactions.
@@ -122,9 +120,9 @@ pub(super) fn may_write(client: &DeployedClient) -> bool {
         || client.listed.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).is_some()
 }
 
-fn mentions_transactional_id(listed: &ListedClient, document: &Client) -> bool {
+fn mentions_transactional_id(listed: &ListedClient, client: &Client) -> bool {
     const NAMES: [&str; 2] = ["transactional.id", "TRANSACTIONAL_ID"];
-    let has_id = document.last(NAMES[0]).is_some() || has_outside_comments(document.source(), &NAMES);
+    let has_id = client.last(NAMES[0]).is_some() || has_outside_comments(client.source(), &NAMES);
     has_id && listed.unread.is_none() && !listed.releases.is_empty()
 }
 
@@ -155,7 +153,7 @@ fn is_configured_for_transactions(listed: &ListedClient, participants: &[Partici
     // The job may choose its delivery guarantee at run time.
     let is_open_flink_job = primary.is_flink()
         && primary
-            .document
+            .configured
             .layered()
             .is_some_and(|client| client.commits.sink.is_none() && !client.gaps.is_empty());
     if is_open_flink_job {
@@ -170,12 +168,12 @@ fn is_configured_for_transactions(listed: &ListedClient, participants: &[Partici
 
 /// Whether a connector requires exactly-once, or has a setting that only matters with transactions.
 fn connector_expects_transactions(connector: &Participant, release: Version) -> bool {
-    let support = connector.document.last("exactly.once.support");
+    let support = connector.configured.last("exactly.once.support");
     let is_required = support.is_some_and(|entry| {
         entry.known_value().is_some_and(|value| value.trim().eq_ignore_ascii_case("required"))
     });
 
     is_required
-        || connector.document.last("transaction.boundary").is_some()
+        || connector.configured.last("transaction.boundary").is_some()
         || connector.timeout_entry(release).is_some()
 }

@@ -192,9 +192,9 @@ impl<'a> Batch<'a> {
     fn only_cause(&self, before: &Participant, after: &Participant) -> Option<usize> {
         let [index] = self.edits_used_by(after)[..] else { return None };
 
-        let differing = after.document.entries().filter(|entry| {
-            let [old, new] =
-                [before, after].map(|client| client.document.last(entry.key).map(|last| last.marked_value()));
+        let differing = after.configured.entries().filter(|entry| {
+            let [old, new] = [before, after]
+                .map(|client| client.configured.last(entry.key).map(|last| last.marked_value()));
             old != new
         });
         (differing.count() == 1).then_some(index)
@@ -203,7 +203,7 @@ impl<'a> Batch<'a> {
     /// Returns the edits that wrote one of a client's values.
     fn edits_used_by(&self, client: &Participant) -> Vec<usize> {
         let mut used = Vec::new();
-        for entry in client.document.entries() {
+        for entry in client.configured.entries() {
             let (source, span) = entry.client().locate(entry.value_span);
             let places = self.places.get(source.name()).into_iter().flatten();
             let overlapping = places.filter(|(_, place)| place.start < span.end && span.start < place.end);

@@ -89,7 +89,7 @@ fn add_producer_inputs(
     producer: &Participant,
     chosen_driver: Option<Driver>,
 ) {
-    if Host::of(&producer.document) == Some(Host::Spring) {
+    if Host::of(&producer.configured) == Some(Host::Spring) {
         request.driver.get_or_insert(Driver::Spring);
         // The service may only send.
         if chosen_driver.is_none() {
@@ -130,7 +130,7 @@ fn warn_of_ignored_broker_settings(request: &mut Request, parts: &[Participant])
         .iter()
         .filter(|part| matches!(part.role, Role::Streams | Role::ConnectWorker | Role::Connector));
     for framework in frameworks {
-        for entry in [BROKER_MAX_KEY, SWEEP_KEY].iter().filter_map(|key| framework.document.last(key)) {
+        for entry in [BROKER_MAX_KEY, SWEEP_KEY].iter().filter_map(|key| framework.configured.last(key)) {
             let message = format!(
                 "{} is a broker setting and is ignored here; specify the broker's file with --broker",
                 entry.key
@@ -181,7 +181,7 @@ fn add_poll_interval_as_written(request: &mut Request, consumer: &Participant) {
 fn timeout_key(owner: &Participant, release: Version) -> Option<&'static str> {
     let name = match owner.timeout_entry_to_edit(release) {
         Some(entry) => entry.raw_key().to_owned(),
-        None => owner.document.name_of(&owner.new_timeout_key(release)?),
+        None => owner.configured.name_of(&owner.new_timeout_key(release)?),
     };
     Some(intern(name))
 }
@@ -228,14 +228,14 @@ struct InputValue<'a> {
 
 impl<'a> InputValue<'a> {
     fn of(part: &'a Participant, name: &str, release: Version) -> Self {
-        let document = &part.document;
-        let entry = document.last(name);
+        let configured = &part.configured;
+        let entry = configured.last(name);
         let is_overridable = part.may_override(name);
 
         let Some(key) = KeyId::named(name) else { return Self { entry, millis: None, is_overridable } };
-        let is_partly_unread_file = is_overridable && document.layered().is_none();
+        let is_partly_unread_file = is_overridable && configured.layered().is_none();
         let value = part.resolve(release, |_, client| Self {
-            entry: client.entry(key).map(|entry| document.entry(entry.index)),
+            entry: client.entry(key).map(|entry| configured.entry(entry.index)),
             millis: client.effective.value(key).and_then(Value::as_number),
             is_overridable: client.effective.certainty(key) == Certainty::Overridable
                 || is_partly_unread_file,
@@ -299,7 +299,7 @@ fn note_overridable(request: &mut Request, input: InputName, key: &str, is_expli
 /// `interval`.
 fn add_connect_commit_interval(request: &mut Request, parts: &[Participant]) {
     let Some(connector) = parts.iter().find(|part| part.role == Role::Connector) else {
-        if parts.iter().all(|part| part.document.last("offset.flush.interval.ms").is_none()) {
+        if parts.iter().all(|part| part.configured.last("offset.flush.interval.ms").is_none()) {
             request.without_default.push(InputName::CommitInterval);
             let note =
                 "each connector's transaction.boundary decides the commit interval; name the connector too";
@@ -308,7 +308,7 @@ fn add_connect_commit_interval(request: &mut Request, parts: &[Participant]) {
         return add_first_set_value(request, parts, InputName::CommitInterval, CONNECT_INTERVAL_KEYS);
     };
 
-    let setting = connector.document.last("transaction.boundary");
+    let setting = connector.configured.last("transaction.boundary");
     let boundary = setting.map_or("poll", |entry| entry.marked_value().trim());
     if equals_ignoring_case(boundary, "interval") {
         return add_first_set_value(request, parts, InputName::CommitInterval, CONNECT_INTERVAL_KEYS);
@@ -339,7 +339,7 @@ fn warn_if_not_transactional(
     enables_transactions: impl Fn(&str) -> bool,
 ) {
     let Some(part) = parts.iter().find(|part| part.role == role) else { return };
-    let setting = part.document.last(key);
+    let setting = part.configured.last(key);
     let value = setting.map_or(default, |entry| entry.marked_value().trim());
 
     let note = if is_placeholder(value) || part.may_override(key) {

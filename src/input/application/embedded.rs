@@ -178,14 +178,11 @@ fn embedded_file_clients(offset: usize, files: &[&LayeredClient], gaps: &mut Vec
 
 /// Expands the application settings in a standalone environment file (one that no container loads) into Kafka
 /// clients.
-pub(crate) fn bind_env_file(document: ParsedFile) -> ParsedFile {
-    let (applications, others): (Vec<_>, Vec<_>) = document
-        .parts()
-        .iter()
-        .cloned()
-        .partition(|part| part.client_kind() == Some(ClientKind::Application));
+pub(crate) fn bind_env_file(file: ParsedFile) -> ParsedFile {
+    let (applications, others): (Vec<_>, Vec<_>) =
+        file.parts().iter().cloned().partition(|part| part.client_kind() == Some(ClientKind::Application));
     let clients = applications.iter().flat_map(|part| environment_clients(&container_from_entries(part)));
-    attach(document.with_parts(others), clients.collect())
+    attach(file.with_parts(others), clients.collect())
 }
 
 /// Groups the files of a ConfigMap into applications: one for each framework, and one for each file with a

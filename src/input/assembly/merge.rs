@@ -1,4 +1,4 @@
-//! Merges the results of all assemblers into one document for each file.
+//! Merges the results of all assemblers into one `ParsedFile` for each file.
 
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
@@ -32,11 +32,11 @@ pub(crate) fn merge_into(
     files: &Files,
 ) {
     for assembly in assemblies {
-        for document in assembly.claimed {
-            let claimed = &mut merged.entry(files.path(document.source())).or_default().claimed;
-            let size = |document: &ParsedFile| (document.parts().len(), document.document().entries().len());
-            if claimed.as_ref().is_none_or(|earlier| size(earlier) < size(&document)) {
-                *claimed = Some(document);
+        for file in assembly.claimed {
+            let claimed = &mut merged.entry(files.path(file.source())).or_default().claimed;
+            let size = |file: &ParsedFile| (file.parts().len(), file.document().entries().len());
+            if claimed.as_ref().is_none_or(|earlier| size(earlier) < size(&file)) {
+                *claimed = Some(file);
             }
         }
         for client in assembly.clients {
@@ -77,11 +77,11 @@ impl AssembledFile {
         parse: impl FnOnce() -> Result<Arc<ParsedFile>, E>,
     ) -> Result<ParsedFile, E> {
         let file = self.claimed.map_or_else(parse, Ok)?;
-        let document = Arc::unwrap_or_clone(file).with_gaps(self.gaps);
+        let parsed = Arc::unwrap_or_clone(file).with_gaps(self.gaps);
         self.clients.sort_by_key(|client| client.metadata.reader != Some(ClientKind::Broker));
         for broker in self.clients.iter_mut().flat_map(|client| &mut client.metadata.brokers) {
-            *broker += document.parts().len();
+            *broker += parsed.parts().len();
         }
-        Ok(attach(document, self.clients))
+        Ok(attach(parsed, self.clients))
     }
 }

@@ -52,9 +52,9 @@ pub(crate) fn shaded_release(file: &Path, files: &Files) -> Option<DeclaredRelea
 
 /// Whether a document is a SQL script whose build has no Kafka connector. The connector then comes from the cluster,
 /// and brings its own kafka-clients.
-pub(crate) fn runs_on_connector_of_cluster(document: &ParsedFile, files: &Files) -> bool {
-    let is_script = || document.parts().first().is_some_and(|table| Host::of(table) == Some(Host::Flink));
-    let path = || files.path(document.source());
+pub(crate) fn runs_on_connector_of_cluster(file: &ParsedFile, files: &Files) -> bool {
+    let is_script = || file.parts().first().is_some_and(|table| Host::of(table) == Some(Host::Flink));
+    let path = || files.path(file.source());
     let has_connector = |path: &Path| {
         let module = path.parent().and_then(|directory| module_of(directory, files));
         connector_version(path, files).is_some()

@@ -12,12 +12,12 @@ pub(crate) fn is_config_name(file_name: &str) -> bool {
     file_name.to_ascii_lowercase().split(['.', '-', '_']).any(|word| matches!(word, "kcat" | "kafkacat"))
 }
 
-pub(crate) fn client(document: &Client) -> LayeredClient {
+pub(crate) fn client(client: &Client) -> LayeredClient {
     // kcat splits a line at its first `=` and does not trim the parts.
     let is_readable = |entry: &ClientEntry<'_>| {
-        document.source().bytes().get(entry.key_span.end) == Some(&b'=') && !entry.key.starts_with(';')
+        client.source().bytes().get(entry.key_span.end) == Some(&b'=') && !entry.key.starts_with(';')
     };
-    let (readable, malformed): (Vec<_>, Vec<_>) = document.entries().partition(is_readable);
+    let (readable, malformed): (Vec<_>, Vec<_>) = client.entries().partition(is_readable);
     let layer =
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(readable.into_iter().flat_map(settings)) };
 
@@ -31,7 +31,7 @@ pub(crate) fn client(document: &Client) -> LayeredClient {
 
     LayeredClient {
         problems: problems.collect(),
-        ..Section::from_whole_file(document).client(ClientLibrary::Kcat, vec![layer])
+        ..Section::from_whole_file(client).client(ClientLibrary::Kcat, vec![layer])
     }
 }
 

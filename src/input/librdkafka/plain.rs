@@ -24,7 +24,7 @@ pub(crate) fn loaded_client(section: &Section<'_>, library: ClientLibrary) -> La
     let client = build_client(section, library, passed_value);
 
     // The library rejects unknown keys, so if the map contains any, the application must be filtering it.
-    let is_mixed = section.document.syntax() != Syntax::Properties
+    let is_mixed = section.whole.syntax() != Syntax::Properties
         && section.entries.iter().any(|(key, entry)| !is_passed(key, *entry));
     LayeredClient { inference: is_mixed.then_some(Inference::CustomMap), ..client }
 }
@@ -42,8 +42,8 @@ fn build_client(
     });
 
     let mut client = section.client(library, layers.into());
-    if section.document.syntax() == Syntax::Properties {
-        client.insertion = Some(section.document.insertion_under(String::new()));
+    if section.whole.syntax() == Syntax::Properties {
+        client.insertion = Some(section.whole.insertion_under(String::new()));
     } else {
         client.metadata.is_completed = true;
     }

@@ -14,7 +14,7 @@ use crate::{
 
 /// An INI section, a JSON or YAML map, or a whole flat file.
 pub(crate) struct Section<'a> {
-    pub(super) document: &'a Client,
+    pub(super) whole: &'a Client,
     /// The kind of source that the clients of the file share, such as `configmap`.
     pub(super) holder: Option<&'static str>,
     /// The section's name or the map's path. Empty at the top level.
@@ -26,23 +26,20 @@ pub(crate) struct Section<'a> {
 }
 
 impl<'a> Section<'a> {
-    fn new(document: &'a Client, name: &'a str) -> Self {
-        Self { document, holder: document.source_kind(), name, entries: Vec::new(), inherited: Vec::new() }
+    fn new(client: &'a Client, name: &'a str) -> Self {
+        Self { whole: client, holder: client.source_kind(), name, entries: Vec::new(), inherited: Vec::new() }
     }
 
-    pub(crate) fn from_whole_file(document: &'a Client) -> Self {
-        Self {
-            entries: document.entries().map(|entry| (entry.key, entry)).collect(),
-            ..Self::new(document, "")
-        }
+    pub(crate) fn from_whole_file(client: &'a Client) -> Self {
+        Self { entries: client.entries().map(|entry| (entry.key, entry)).collect(), ..Self::new(client, "") }
     }
 
     /// Splits a flat file into its INI sections. A file without a `[header]` is a single section.
-    pub(crate) fn from_ini(document: &'a Client) -> Vec<Self> {
-        let mut sections = vec![Self::new(document, "")];
-        for entry in document.entries().filter(|entry| !entry.key.starts_with(';')) {
-            if let Some(name) = section_name(document.source(), entry.span()) {
-                sections.push(Self::new(document, name));
+    pub(crate) fn from_ini(client: &'a Client) -> Vec<Self> {
+        let mut sections = vec![Self::new(client, "")];
+        for entry in client.entries().filter(|entry| !entry.key.starts_with(';')) {
+            if let Some(name) = section_name(client.source(), entry.span()) {
+                sections.push(Self::new(client, name));
             } else if let Some(section) = sections.last_mut() {
                 section.entries.push((entry.key, entry));
             }
@@ -59,14 +56,14 @@ impl<'a> Section<'a> {
     /// Returns a section for each map of a JSON or YAML file, skipping entries that already belong to a
     /// client.
     pub(crate) fn from_maps(file: &'a ParsedFile) -> Vec<Self> {
-        let document = file.whole();
+        let client = file.whole();
         let holder = file.source_kind(None);
         let claimed: HashSet<Span> =
             file.parts().iter().flat_map(Client::entries).map(|entry| entry.key_span).collect();
         let mut sections: Vec<Self> = Vec::new();
         let mut open: HashMap<&str, (usize, HashSet<&str>)> = HashMap::new();
-        for entry in document.entries().filter(|entry| !claimed.contains(&entry.key_span)) {
-            let key = document.source().borrowed_text(entry.key_span).filter(|key| !key.is_empty());
+        for entry in client.entries().filter(|entry| !claimed.contains(&entry.key_span)) {
+            let key = client.source().borrowed_text(entry.key_span).filter(|key| !key.is_empty());
             let Some((key, path)) = key.and_then(|key| Some((key, entry.key.strip_suffix(key)?))) else {
                 continue;
             };
@@ -74,7 +71,7 @@ impl<'a> Section<'a> {
             let current = open.get_mut(path).and_then(|(index, keys)| keys.insert(key).then_some(*index));
             let index = current.unwrap_or_else(|| {
                 open.insert(path, (sections.len(), HashSet::from([key])));
-                sections.push(Self { holder, ..Self::new(document, path.trim_end_matches('.')) });
+                sections.push(Self { holder, ..Self::new(client, path.trim_end_matches('.')) });
                 sections.len() - 1
             });
             sections[index].entries.push((key, entry));
@@ -89,10 +86,10 @@ impl<'a> Section<'a> {
     /// Builds a client for this section. The role is inferred from its keys, or else from the name of the
     /// section or the file.
     pub(super) fn client(&self, library: ClientLibrary, layers: Vec<ClientLayer>) -> LayeredClient {
-        let document = self.document;
-        let mut client = LayeredClient::new(document.source(), layers).with_library(library);
+        let configured = self.whole;
+        let mut client = LayeredClient::new(configured.source(), layers).with_library(library);
 
-        let by_name = role_in_name(self.name).or_else(|| role_in_name(document.file_name()));
+        let by_name = role_in_name(self.name).or_else(|| role_in_name(configured.file_name()));
         client.role = match infer_role_from_keys(&client) {
             Some(Role::Shared) => by_name.or(Some(Role::Shared)),
             by_keys => by_keys.or(by_name),
@@ -102,7 +99,7 @@ impl<'a> Section<'a> {
         client.is_unclaimed_section =
             client.name.is_some() && matches!(library, ClientLibrary::Java | ClientLibrary::LibrdkafkaOrJava);
         client.metadata =
-            ClientMetadata { name: document.file_name().into(), holder: self.holder, ..client.metadata };
+            ClientMetadata { name: configured.file_name().into(), holder: self.holder, ..client.metadata };
         client
     }
 }

@@ -1,7 +1,7 @@
 //! Detects a file's syntax and parses it into a document. Logs are the exception: the engine passes them to
 //! `input::log`.
 //!
-//! The input is a `Source`, and the output is a `Document` with the file's clients as its parts. Start at
+//! The input is a `Source`, and the output is a `ParsedFile` with the file's clients. Start at
 //! `parse_with_neighbours` below, which chooses the parser. `assemblers.rs` lists the readers whose clients span files.
 
 mod assemblers;
@@ -124,9 +124,9 @@ pub(crate) mod tests {
     fn yaml_in_utf16_is_read() {
         let text = "\u{feff}spring:\n  kafka:\n    client-id: a\n";
         let bytes = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        let document = super::read(crate::base::source::Source::new("application.yml", bytes));
+        let file = super::read(crate::base::source::Source::new("application.yml", bytes));
         assert_eq!(
-            document.document().entries().next().map(|entry| (entry.line, entry.marked_value())),
+            file.document().entries().next().map(|entry| (entry.line, entry.marked_value())),
             Some((3, "a"))
         );
     }

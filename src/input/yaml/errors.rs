@@ -52,8 +52,8 @@ mod tests {
             ("a:\n    b: 1\n  c: 2", "expected a key with the same indentation as the keys above"),
         ] {
             let text = format!("bootstrap.servers: b:9092\n{text}\n");
-            let document = read_yaml(&text);
-            let problems = document.document().problems(&|_| false);
+            let file = read_yaml(&text);
+            let problems = file.document().problems(&|_| false);
             let because = problems.iter().find_map(|problem| match &problem.kind {
                 SyntaxKind::Broken { because } => Some(because.as_str()),
                 _ => None,

@@ -81,8 +81,8 @@ mod tests {
         for line_end in ["\n", "\r\n"] {
             let text = format!("# é\n{CRD}---\n{CONFIG_MAP}--- # next\n{CRD}---\n{CONFIG_MAP}")
                 .replace('\n', line_end);
-            let document = read_yaml(&text);
-            let acks = document.document().entries().filter(|entry| entry.key == "acks");
+            let file = read_yaml(&text);
+            let acks = file.document().entries().filter(|entry| entry.key == "acks");
             let places: Vec<_> =
                 acks.map(|entry| (entry.line, &text[entry.span().start..entry.span().end])).collect();
             assert_eq!(places, [(11, "acks=1"), (22, "acks=1")]);

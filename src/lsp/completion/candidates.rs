@@ -38,7 +38,7 @@ pub(super) fn find(
     file_name: &str,
 ) -> Option<Vec<KeyCandidate>> {
     let mut clients = DocumentClients::load_without_code(document, &cursor.text_with_keys(&[]))?;
-    let source_kinds: Vec<_> = clients.configs().map(|(config, _)| config.document.source_kind()).collect();
+    let source_kinds: Vec<_> = clients.configs().map(|(config, _)| config.client.source_kind()).collect();
     let typed = format!("{}{}", cursor.parents, cursor.key);
     let is_application = application::has_application_file_name(file_name);
 
@@ -68,7 +68,7 @@ pub(super) fn find(
 
     candidates.extend(probe_typed_prefixes(document, cursor)?);
     for (config, releases) in
-        clients.configs().filter(|(config, _)| document.is_same_file(config.document.source()))
+        clients.configs().filter(|(config, _)| document.is_same_file(config.client.source()))
     {
         candidates.extend(insertable_keys(&config, releases.clients.newest()?, cursor));
     }
@@ -131,19 +131,19 @@ fn probe_typed_prefixes(document: OpenDocument<'_>, cursor: &Cursor<'_>) -> Opti
 
 /// Returns a client's keys, spelled as they would be if a fix inserted them.
 fn insertable_keys(config: &ClientConfig<'_>, version: Version, cursor: &Cursor<'_>) -> Vec<KeyCandidate> {
-    let document = config.document;
-    let is_in_client_block = document.entries().any(|entry| {
-        entry.source().name() == document.source().name()
-            && cursor.siblings.contains(&(entry.line, &*document.name_of(entry.key)))
+    let client = config.client;
+    let is_in_client_block = client.entries().any(|entry| {
+        entry.source().name() == client.source().name()
+            && cursor.siblings.contains(&(entry.line, &*client.name_of(entry.key)))
     });
     let prefix = config.prefix(None, &[version]);
 
     let spelled = available_keys(config, version).into_iter().filter_map(|(key, info)| {
-        let full = document.name_of(&format!("{prefix}{key}"));
+        let full = client.name_of(&format!("{prefix}{key}"));
         // A bare key or an environment variable does not determine its position in a nested file.
         let is_full_path = full.strip_suffix(&key).is_some_and(|path| !path.is_empty());
         let fits_anywhere = !cursor.is_embedded
-            && (is_full_path || !document.is_part() || document.syntax() == Syntax::Environment);
+            && (is_full_path || !client.is_part() || client.syntax() == Syntax::Environment);
         let name = if is_in_client_block {
             &full
         } else if fits_anywhere {
@@ -164,7 +164,7 @@ fn make_candidate(
     info: KeyInfo,
 ) -> Option<KeyCandidate> {
     // SmallRye quotes a YAML key that contains dots, so the client does not recognise it.
-    let must_nest = cursor.is_in_map && config.document.source_kind() == Some("quarkus");
+    let must_nest = cursor.is_in_map && config.client.source_kind() == Some("quarkus");
     let flat_length = if must_nest { 0 } else { key.len() };
     (!must_nest || cursor.prefix().is_empty()).then_some(KeyCandidate {
         name,

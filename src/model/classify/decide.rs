@@ -25,26 +25,24 @@ const INHERITED: [KeyMark; 2] = [KeyMark::LibrdkafkaOrScalaProducer, KeyMark::Li
 /// The Java package of RocketMQ Connect, which uses Kafka Connect's keys with different semantics.
 const ROCKETMQ_CONNECT: &str = "org.apache.rocketmq.connect.";
 
-pub(super) fn infer_kind(document: &Client, tally: &Tally<'_>) -> InferredKind {
-    let name = FileName::of(document.file_name());
-    let is_kafka = has_client_keys(document, tally, &name);
-    if document
-        .last("connector.class")
-        .is_some_and(|class| class.marked_value().starts_with(ROCKETMQ_CONNECT))
+pub(super) fn infer_kind(client: &Client, tally: &Tally<'_>) -> InferredKind {
+    let name = FileName::of(client.file_name());
+    let is_kafka = has_client_keys(client, tally, &name);
+    if client.last("connector.class").is_some_and(|class| class.marked_value().starts_with(ROCKETMQ_CONNECT))
     {
         return (Kind::NotKafka, "it is a connector of RocketMQ Connect".into());
     }
-    if let Some(reader) = document.client_kind() {
-        return infer_from_client_kind(document, tally, reader);
+    if let Some(reader) = client.client_kind() {
+        return infer_from_client_kind(client, tally, reader);
     }
 
-    match document.syntax() {
+    match client.syntax() {
         Syntax::Yaml if name.is_spring_yaml() => {
-            let tool = detect_tool(document).map(|(dialect, because)| (Kind::Dialect(dialect), because));
-            return tool.unwrap_or_else(|| classify_spring_yaml(document));
+            let tool = detect_tool(client).map(|(dialect, because)| (Kind::Dialect(dialect), because));
+            return tool.unwrap_or_else(|| classify_spring_yaml(client));
         }
-        Syntax::Json | Syntax::Yaml if !document.is_part() => {
-            return classify_json_or_yaml(document, tally, &name, is_kafka);
+        Syntax::Json | Syntax::Yaml if !client.is_part() => {
+            return classify_json_or_yaml(client, tally, &name, is_kafka);
         }
         Syntax::Data => {
             return (
@@ -72,7 +70,7 @@ pub(super) fn infer_kind(document: &Client, tally: &Tally<'_>) -> InferredKind {
 
     if has_client
         && name.is_conf()
-        && let Some(verdict) = detect_hocon(document, tally)
+        && let Some(verdict) = detect_hocon(client, tally)
     {
         return verdict;
     }
@@ -80,25 +78,24 @@ pub(super) fn infer_kind(document: &Client, tally: &Tally<'_>) -> InferredKind {
     detect_dialect(tally, &name)
         .or_else(|| detect_server_or_framework(tally, &name))
         .or_else(|| is_kafka.then(|| infer_client(tally, &name)))
-        .or_else(|| detect_tool(document).map(|(dialect, because)| (Kind::Dialect(dialect), because)))
+        .or_else(|| detect_tool(client).map(|(dialect, because)| (Kind::Dialect(dialect), because)))
         .or_else(|| detect_prefixed_keys(tally))
-        .or_else(|| detect_misspelled_bootstrap(document))
-        .unwrap_or_else(|| (Kind::NotKafka, not_kafka_reason(document)))
+        .or_else(|| detect_misspelled_bootstrap(client))
+        .unwrap_or_else(|| (Kind::NotKafka, not_kafka_reason(client)))
 }
 
 /// Detects HOCON, which also has dotted keys. It quotes strings but not numbers or booleans, and uses
 /// `${?NAME}` for optional environment overrides.
-fn detect_hocon(document: &Client, tally: &Tally<'_>) -> Option<InferredKind> {
+fn detect_hocon(client: &Client, tally: &Tally<'_>) -> Option<InferredKind> {
     let kind = Kind::Dialect(Dialect::Hocon);
-    if let Some(entry) = document.entries().find(|entry| entry.marked_value().trim_start().starts_with("${?"))
-    {
+    if let Some(entry) = client.entries().find(|entry| entry.marked_value().trim_start().starts_with("${?")) {
         return Some((kind, format!("line {} has an optional environment substitution", entry.line)));
     }
     let is_text = |entry: &ClientEntry<'_>| {
         let value = entry.marked_value().trim();
         !matches!(value, "true" | "false") && value.parse::<f64>().is_err()
     };
-    let is_quoted = tally.count(KeyMark::Quoted) as usize * 2 > document.entries().filter(is_text).count();
+    let is_quoted = tally.count(KeyMark::Quoted) as usize * 2 > client.entries().filter(is_text).count();
     is_quoted
         .then(|| (kind, format_reason(tally, &[KeyMark::Quoted], "has a quoted value, like most other keys")))
 }
@@ -112,15 +109,15 @@ pub(super) fn infer_prefixed_kind(tally: &Tally<'_>, name: &FileName) -> Inferre
 }
 
 /// Classifies a section of a file whose component (`reader`) is already known from its location.
-fn infer_from_client_kind(document: &Client, tally: &Tally<'_>, reader: ClientKind) -> InferredKind {
+fn infer_from_client_kind(client: &Client, tally: &Tally<'_>, reader: ClientKind) -> InferredKind {
     let role = Kind::Role;
     let (kind, component) = match reader {
         ClientKind::Admin => (role(Role::Admin), "an admin client"),
         ClientKind::Broker => (role(Role::Broker), "a broker"),
         ClientKind::Connector => (role(Role::Connector), "a connector"),
         ClientKind::Consumer => (role(Role::Consumer), "a consumer"),
-        ClientKind::LikelyWorker if !is_worker(document, tally) => {
-            return (Kind::NotKafka, not_kafka_reason(document));
+        ClientKind::LikelyWorker if !is_worker(client, tally) => {
+            return (Kind::NotKafka, not_kafka_reason(client));
         }
         ClientKind::LikelyWorker | ClientKind::Worker => (role(Role::ConnectWorker), "a Connect worker"),
         ClientKind::Producer => (role(Role::Producer), "a producer"),
@@ -131,8 +128,8 @@ fn infer_from_client_kind(document: &Client, tally: &Tally<'_>, reader: ClientKi
     if tally.has(KeyMark::Connector) {
         return (kind, format_reason(tally, &[KeyMark::Connector], "is a connector setting"));
     }
-    let line = document.entries().next().map_or(1, |entry| entry.line);
-    let because = match document.source_kind() {
+    let line = client.entries().next().map_or(1, |entry| entry.line);
+    let because = match client.source_kind() {
         Some("quarkus") => format!("the settings from line {line} configure {component} in Quarkus"),
         Some("spring") => format!("the settings from line {line} configure {component} in Spring"),
         _ => format!("the settings from line {line} configure {component}"),
@@ -141,7 +138,7 @@ fn infer_from_client_kind(document: &Client, tally: &Tally<'_>, reader: ClientKi
 }
 
 /// Whether any key confirms that the `CONNECT` environment variables configure a Connect worker.
-fn is_worker(document: &Client, tally: &Tally<'_>) -> bool {
+fn is_worker(client: &Client, tally: &Tally<'_>) -> bool {
     let marks = [
         KeyMark::Distinctive,
         KeyMark::ConnectWorker,
@@ -150,18 +147,16 @@ fn is_worker(document: &Client, tally: &Tally<'_>) -> bool {
         KeyMark::ForAdmin,
     ];
     tally.sum(&marks) > 0
-        || document
-            .entries()
-            .any(|entry| ["sasl.", "ssl."].iter().any(|prefix| entry.key.starts_with(prefix)))
+        || client.entries().any(|entry| ["sasl.", "ssl."].iter().any(|prefix| entry.key.starts_with(prefix)))
 }
 
 /// Classifies a Spring YAML file. Most have no Kafka settings, or only configure Kafka's logging.
-fn classify_spring_yaml(document: &Client) -> InferredKind {
+fn classify_spring_yaml(client: &Client) -> InferredKind {
     let is_monitoring = |key: &str| ["logging.", "management."].iter().any(|other| key.starts_with(other));
     let mentions_kafka = |entry: &ClientEntry<'_>| {
         entry.key.to_ascii_lowercase().contains("kafka") && !is_monitoring(entry.key)
     };
-    match document.entries().find(mentions_kafka) {
+    match client.entries().find(mentions_kafka) {
         Some(entry) => (
             Kind::Dialect(Dialect::Spring),
             format!("line {} mentions Kafka, but is no Spring property for a client", entry.line),
@@ -172,19 +167,19 @@ fn classify_spring_yaml(document: &Client) -> InferredKind {
 
 /// Classifies a JSON or YAML file in which no client was found, so the program that reads it is unknown.
 fn classify_json_or_yaml(
-    document: &Client,
+    client: &Client,
     tally: &Tally<'_>,
     name: &FileName,
     is_kafka: bool,
 ) -> InferredKind {
-    if is_baseline(document) {
+    if is_baseline(client) {
         return (Kind::NotKafka, "it is a baseline file".into());
     }
 
     if let Some(verdict @ (Kind::Dialect(_), _)) = detect_dialect(tally, name) {
         return verdict;
     }
-    if let Some((dialect, because)) = detect_tool(document) {
+    if let Some((dialect, because)) = detect_tool(client) {
         return (Kind::Dialect(dialect), because);
     }
 
@@ -199,48 +194,48 @@ fn classify_json_or_yaml(
 
     let is_variable =
         |entry: &ClientEntry<'_>| is_kafka_env_var(entry.key.rsplit('.').next().unwrap_or_default());
-    match document.entries().find(is_variable) {
+    match client.entries().find(is_variable) {
         Some(entry) => (
             Kind::Dialect(Dialect::Environment),
             format!("line {} sets a container environment variable", entry.line),
         ),
-        None if may_have_unparsed_client(document) => {
-            (Kind::Dialect(Dialect::OtherSyntax), not_kafka_reason(document))
+        None if may_have_unparsed_client(client) => {
+            (Kind::Dialect(Dialect::OtherSyntax), not_kafka_reason(client))
         }
-        None => (Kind::NotKafka, not_kafka_reason(document)),
+        None => (Kind::NotKafka, not_kafka_reason(client)),
     }
 }
 
 /// Whether the file mentions bootstrap servers but has a syntax error, which may hide a client.
-fn may_have_unparsed_client(document: &Client) -> bool {
-    let contains = |name: &str| memchr::memmem::find(document.source().bytes(), name.as_bytes()).is_some();
-    (contains("bootstrap.servers") || contains("BOOTSTRAP_SERVERS")) && syntax_error(document).is_some()
+fn may_have_unparsed_client(client: &Client) -> bool {
+    let contains = |name: &str| memchr::memmem::find(client.source().bytes(), name.as_bytes()).is_some();
+    (contains("bootstrap.servers") || contains("BOOTSTRAP_SERVERS")) && syntax_error(client).is_some()
 }
 
 /// Whether the file is the output of `--write-baseline`, regardless of its name.
-fn is_baseline(document: &Client) -> bool {
+fn is_baseline(client: &Client) -> bool {
     let leading_keys = ["version", "findings.path", "findings.rule", "findings.role"];
-    document.syntax() == Syntax::Json && document.entries().map(|entry| entry.key).take(4).eq(leading_keys)
+    client.syntax() == Syntax::Json && client.entries().map(|entry| entry.key).take(4).eq(leading_keys)
 }
 
 /// Returns the line and message of the syntax error in a JSON or YAML file, if any.
-fn syntax_error(document: &Client) -> Option<(usize, String)> {
-    let problems = match document.syntax() {
-        Syntax::Json | Syntax::Yaml => document.problems(&|_| false),
+fn syntax_error(client: &Client) -> Option<(usize, String)> {
+    let problems = match client.syntax() {
+        Syntax::Json | Syntax::Yaml => client.problems(&|_| false),
         _ => Vec::new(),
     };
     problems.into_iter().find_map(|problem| match problem.kind {
-        SyntaxKind::Broken { because } => Some((document.source().line_at(problem.span.start), because)),
+        SyntaxKind::Broken { because } => Some((client.source().line_at(problem.span.start), because)),
         _ => None,
     })
 }
 
 /// Whether the file's unprefixed keys belong to a Kafka client. A key that other software also uses counts
 /// only if the file name or the other keys support it.
-fn has_client_keys(document: &Client, tally: &Tally<'_>, name: &FileName) -> bool {
+fn has_client_keys(client: &Client, tally: &Tally<'_>, name: &FileName) -> bool {
     let common = tally.count(KeyMark::Common);
     let has_supported_key = || common > 0 && (name.suggests_kafka() || !tally.has(KeyMark::Unknown));
-    let has_mostly_common_keys = || common > 1 && common as usize * 3 > document.entries().len() * 2;
+    let has_mostly_common_keys = || common > 1 && common as usize * 3 > client.entries().len() * 2;
 
     tally.has(KeyMark::Distinctive)
         || has_scala_client_keys(tally, name)
@@ -445,24 +440,24 @@ fn detect_prefixed_keys(tally: &Tally<'_>) -> Option<InferredKind> {
 }
 
 /// Detects a file whose only Kafka key is a misspelling of `bootstrap.servers`.
-fn detect_misspelled_bootstrap(document: &Client) -> Option<InferredKind> {
+fn detect_misspelled_bootstrap(client: &Client) -> Option<InferredKind> {
     const NAME: &str = "bootstrap.servers";
     let close = |entry: &ClientEntry<'_>| {
         (NAME.len() - 2..=NAME.len() + 2).contains(&entry.key.len())
             && entry.key.contains('.')
             && strsim::levenshtein(entry.key, NAME) <= 2
     };
-    let entry = document.entries().find(close)?;
+    let entry = client.entries().find(close)?;
     Some((Kind::Client, format!("a key on line {} resembles {NAME}", entry.line)))
 }
 
-fn not_kafka_reason(document: &Client) -> String {
-    if let Some((line, because)) = syntax_error(document) {
+fn not_kafka_reason(client: &Client) -> String {
+    if let Some((line, because)) = syntax_error(client) {
         return format!("no Kafka settings before the syntax error on line {line}: {because}");
     }
-    let because = if document.entries().len() == 0 {
+    let because = if client.entries().len() == 0 {
         "it contains no settings"
-    } else if document.source().bytes().contains(&0) {
+    } else if client.source().bytes().contains(&0) {
         "it is binary"
     } else {
         "it contains no Kafka client settings"

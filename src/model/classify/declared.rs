@@ -20,38 +20,38 @@ use crate::{
 };
 
 /// Returns the role that a client's own keys or its name show. They are known to be Kafka's, so one key is enough.
-pub(crate) fn role_of_own_lines(document: &Client) -> Option<Role> {
-    let mut tally = Tally::of(document);
-    if let Some(role) = infer_kind(document, &tally).0.role() {
+pub(crate) fn role_of_own_lines(client: &Client) -> Option<Role> {
+    let mut tally = Tally::of(client);
+    if let Some(role) = infer_kind(client, &tally).0.role() {
         return Some(role);
     }
 
     if tally.has_no_client_keys()
-        && let Some(prefix) = common_prefix(document)
+        && let Some(prefix) = common_prefix(client)
     {
-        tally = Tally::with_prefix(prefix, document);
+        tally = Tally::with_prefix(prefix, client);
     }
-    let (kind, _) = infer_client(&tally, &FileName::of(document.file_name()));
-    kind.role().or_else(|| role_of_prefixes(document))
+    let (kind, _) = infer_client(&tally, &FileName::of(client.file_name()));
+    kind.role().or_else(|| role_of_prefixes(client))
 }
 
 /// Returns the role that all prefixes name, as `kafka.consumer.` does.
-fn role_of_prefixes(document: &Client) -> Option<Role> {
-    let mut named = prefixed_names(document).map(|(_, prefix, _)| FileName::of(prefix).client());
+fn role_of_prefixes(client: &Client) -> Option<Role> {
+    let mut named = prefixed_names(client).map(|(_, prefix, _)| FileName::of(prefix).client());
     let first = named.next()?.filter(|first| named.all(|other| other == Some(*first)))?;
     [Role::Producer, Role::Consumer].into_iter().find(|role| role.client() == Some(first))
 }
 
 /// Whether a client's own lines may tune the inner clients of a framework that its shared files configure.
-pub(crate) fn may_tune_framework(document: &Client) -> bool {
-    let name = FileName::of(document.file_name());
+pub(crate) fn may_tune_framework(client: &Client) -> bool {
+    let name = FileName::of(client.file_name());
     let prefixes = ["producer.", "consumer.", "main.consumer."];
     if name.client().is_some() {
         return false;
     }
     name.has_any_word(&["stream", "streams", "connect", "worker"])
-        || document.last("application.id").is_some()
-        || document.entries().any(|entry| prefixes.iter().any(|prefix| entry.key.starts_with(prefix)))
+        || client.last("application.id").is_some()
+        || client.entries().any(|entry| prefixes.iter().any(|prefix| entry.key.starts_with(prefix)))
 }
 
 /// Leaves out the keys of a shared layer that are for another role.
@@ -74,19 +74,19 @@ pub(crate) fn read_for_role(layer: &mut ClientLayer, role: Option<Role>) {
 /// Returns a client for each of the `lists` of prefixes whose last prefix has a key in `file`.
 pub(crate) fn clients_of_prefixes(file: &Client, lists: &[Vec<String>]) -> Vec<LayeredClient> {
     let respelled = with_dotted_keys(file, Kind::Client);
-    let document = respelled.as_ref().unwrap_or(file);
+    let keys = respelled.as_ref().unwrap_or(file);
 
     // An entry belongs to its longest prefix. The empty prefix gets no client key that has another prefix.
-    let prefixed: HashSet<_> = prefixed_names(document).map(|(entry, ..)| entry.index).collect();
+    let prefixed: HashSet<_> = prefixed_names(keys).map(|(entry, ..)| entry.index).collect();
     let owner = |key: &str| {
         lists.iter().flatten().filter(|prefix| key.starts_with(*prefix)).max_by_key(|prefix| prefix.len())
     };
-    let owners: Vec<_> = document
+    let owners: Vec<_> = keys
         .entries()
         .map(|entry| owner(entry.key).filter(|prefix| !prefix.is_empty() || !prefixed.contains(&entry.index)))
         .collect();
     let layer = |prefix: &String| {
-        let entries = document.entries().filter(|entry| owners[entry.index] == Some(prefix));
+        let entries = keys.entries().filter(|entry| owners[entry.index] == Some(prefix));
         let settings = entries.map(|entry| renamed(entry, entry.key[prefix.len()..].into()));
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) }
     };

@@ -42,7 +42,7 @@ pub use view::{View, VisibleEntry};
 /// The kind of a file, the reason for it, and the entries that each of its clients reads.
 ///
 /// A properties file does not declare which component loads it, so this is inferred from its keys unless the
-/// reader or the user supplies a role. The result determines which rules run. For a document with parts,
+/// reader or the user supplies a role. The result determines which rules run. For a file with parts,
 /// `parts` has one classification for each, in the same order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Classification {
@@ -61,7 +61,7 @@ pub struct Classification {
     pub is_scala: bool,
     /// Whether the keys have an application-defined prefix, which may also cover non-Kafka settings.
     pub is_prefixed: bool,
-    /// The classification of each part of the document. If there are parts, the file itself has no views.
+    /// The classification of each part of the file. If there are parts, the file itself has no views.
     pub parts: Vec<Self>,
 }
 
@@ -128,15 +128,15 @@ pub fn classify(file: &ParsedFile) -> Classification {
 }
 
 /// Classifies one client.
-pub(crate) fn classify_client(document: &Client) -> Classification {
-    if let Some(classification) = classify_assembled_client(document) {
+pub(crate) fn classify_client(configured: &Client) -> Classification {
+    if let Some(classification) = classify_assembled_client(configured) {
         return classification;
     }
-    if let Some(role) = document.declared().and_then(|client| client.role) {
-        return classify_client_as(document, role, "its own files show this role");
+    if let Some(role) = configured.declared().and_then(|client| client.role) {
+        return classify_client_as(configured, role, "its own files show this role");
     }
 
-    if let Some(decoded) = document.decoded_as_utf16() {
+    if let Some(decoded) = configured.decoded_as_utf16() {
         let intended = classify_client(&decoded);
         // A client that loads the UTF-16 file recognises none of its keys.
         let views = intended.views.into_iter().map(|view| View { seen: Vec::new(), ..view }).collect();
@@ -147,61 +147,61 @@ pub(crate) fn classify_client(document: &Client) -> Classification {
         };
     }
 
-    infer_from_keys(document)
+    infer_from_keys(configured)
 }
 
-fn infer_from_keys(document: &Client) -> Classification {
-    let tally = Tally::of(document);
-    let name = FileName::of(document.file_name());
-    let verdict = decide::infer_kind(document, &tally);
+fn infer_from_keys(client: &Client) -> Classification {
+    let tally = Tally::of(client);
+    let name = FileName::of(client.file_name());
+    let verdict = decide::infer_kind(client, &tally);
     if verdict.0 == Kind::Dialect(Dialect::Prefixed)
-        && let Some(prefix) = prefix::common_prefix(document)
+        && let Some(prefix) = prefix::common_prefix(client)
     {
-        let tally = Tally::with_prefix(prefix, document);
+        let tally = Tally::with_prefix(prefix, client);
         let (kind, because) = decide::infer_prefixed_kind(&tally, &name);
         if kind.is_client() {
-            return inferred_classification(document, &tally, &name, (kind, because));
+            return inferred_classification(client, &tally, &name, (kind, because));
         }
     }
-    inferred_classification(document, &tally, &name, verdict)
+    inferred_classification(client, &tally, &name, verdict)
 }
 
 /// Counts the keys of librdkafka that neither the Java client nor the old Scala clients have.
-pub(crate) fn count_librdkafka_keys(document: &Client) -> u32 {
-    Tally::of(document).count(mark::KeyMark::Librdkafka)
+pub(crate) fn count_librdkafka_keys(client: &Client) -> u32 {
+    Tally::of(client).count(mark::KeyMark::Librdkafka)
 }
 
 /// Classifies a file with librdkafka's keys as the configuration of a Java client.
-pub(crate) fn classify_as_java_client(document: &Client) -> Classification {
-    let tally = Tally::of(document);
-    let name = FileName::of(document.file_name());
-    inferred_classification(document, &tally, &name, clients::infer_client(&tally, &name))
+pub(crate) fn classify_as_java_client(client: &Client) -> Classification {
+    let tally = Tally::of(client);
+    let name = FileName::of(client.file_name());
+    inferred_classification(client, &tally, &name, clients::infer_client(&tally, &name))
 }
 
 /// Whether nothing but `enable.auto.commit` suggests that a file has a consumer.
 #[cfg(feature = "tree-sitter")]
-pub(crate) fn has_only_auto_commit(document: &Client) -> bool {
-    clients::has_only_auto_commit(&Tally::of(document))
+pub(crate) fn has_only_auto_commit(client: &Client) -> bool {
+    clients::has_only_auto_commit(&Tally::of(client))
 }
 
 /// Classifies a client whose role was determined by the input reader. The client receives every entry
 /// unchanged.
-fn classify_assembled_client(document: &Client) -> Option<Classification> {
-    let client = document.layered()?;
-    if document.family() != Family::Java && client.site.is_none() {
-        return Some(classify_non_java_client(document, client.role));
+fn classify_assembled_client(client: &Client) -> Option<Classification> {
+    let layered = client.layered()?;
+    if client.family() != Family::Java && layered.site.is_none() {
+        return Some(classify_non_java_client(client, layered.role));
     }
 
-    let role = client.role?;
-    let because = match (client.site, document.source_kind()) {
-        (Some(site), _) => format!("line {} creates the {role}", client.file.line_at(site.start)),
+    let role = layered.role?;
+    let because = match (layered.site, client.source_kind()) {
+        (Some(site), _) => format!("line {} creates the {role}", layered.file.line_at(site.start)),
         (None, Some(source_kind)) => format!("the {source_kind} configuration defines the {role}"),
         (None, None) => format!("the file defines the {role}"),
     };
 
-    let seen = (0..document.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
+    let seen = (0..client.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
     let views = vec![View { role, seen }];
-    let is_prefixed = tally::is_section(document);
+    let is_prefixed = tally::is_section(client);
     Some(Classification {
         kind: Kind::Role(role),
         because,
@@ -212,37 +212,37 @@ fn classify_assembled_client(document: &Client) -> Option<Classification> {
 }
 
 /// Classifies a non-Java client. These accept the keys of either role, so every view contains all entries.
-fn classify_non_java_client(document: &Client, role: Option<Role>) -> Classification {
+fn classify_non_java_client(client: &Client, role: Option<Role>) -> Classification {
     let seen: Vec<VisibleEntry> =
-        (0..document.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
+        (0..client.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
     let roles = role
         .filter(|role| *role != Role::Shared)
         .map_or(vec![Role::Producer, Role::Consumer], |role| vec![role]);
     let kind = role.map_or(Kind::Client, Kind::Role);
     Classification {
         kind,
-        because: format!("it holds {} settings for {}", kind.name(), document.family()),
+        because: format!("it holds {} settings for {}", kind.name(), client.family()),
         views: roles.into_iter().map(|role| View { role, seen: seen.clone() }).collect(),
         ..Classification::from_parts(Vec::new())
     }
 }
 
 fn inferred_classification(
-    document: &Client,
+    client: &Client,
     tally: &Tally<'_>,
     name: &FileName,
     (kind, mut because): InferredKind,
 ) -> Classification {
-    let is_doubtful = document.client_kind().is_none() && clients::has_weak_evidence(tally, kind, name);
+    let is_doubtful = client.client_kind().is_none() && clients::has_weak_evidence(tally, kind, name);
     if is_doubtful {
         because.push_str(", which is weak evidence");
     }
 
-    let mut classification = build_classification(document, tally, kind, because);
+    let mut classification = build_classification(client, tally, kind, because);
     // The framework may load the file too, so its keys are not known to be ignored.
     if tally.is_of_mixed_file() {
         for view in &mut classification.views {
-            view.seen.retain(|seen| !is_framework_key(document.entry(seen.entry).key));
+            view.seen.retain(|seen| !is_framework_key(client.entry(seen.entry).key));
         }
     }
     Classification { is_doubtful, ..classification }
@@ -274,33 +274,29 @@ pub fn classify_as(file: &ParsedFile, role: Role, because: impl Into<String>) ->
 }
 
 /// Classifies one client with an explicitly specified role, unless code or a framework defines it.
-pub(crate) fn classify_client_as(
-    document: &Client,
-    role: Role,
-    because: impl Into<String>,
-) -> Classification {
-    if let Some(classification) = classify_assembled_client(document) {
+pub(crate) fn classify_client_as(client: &Client, role: Role, because: impl Into<String>) -> Classification {
+    if let Some(classification) = classify_assembled_client(client) {
         return classification;
     }
 
-    let mut tally = Tally::of(document);
+    let mut tally = Tally::of(client);
     if tally.has_no_client_keys()
         && role.client().is_some()
-        && let Some(prefix) = prefix::common_prefix(document)
+        && let Some(prefix) = prefix::common_prefix(client)
     {
-        tally = Tally::with_prefix(prefix, document);
+        tally = Tally::with_prefix(prefix, client);
     }
-    build_classification(document, &tally, Kind::Role(role), because.into())
+    build_classification(client, &tally, Kind::Role(role), because.into())
 }
 
 /// Whether a file is recognised as that of Streams, Connect or an application framework. Source code that constructs no
 /// client, such as a listener, counts too.
-pub(crate) fn is_framework_file(document: &ParsedFile, classification: &Classification) -> bool {
-    let name = document.source().file_name();
-    if is_source_code(name) && document.parts().is_empty() {
+pub(crate) fn is_framework_file(file: &ParsedFile, classification: &Classification) -> bool {
+    let name = file.source().file_name();
+    if is_source_code(name) && file.parts().is_empty() {
         return true;
     }
-    classification.zip_clients(document).any(|(part, inferred)| match inferred.kind {
+    classification.zip_clients(file).any(|(part, inferred)| match inferred.kind {
         Kind::NotKafka => is_application_file(name),
         Kind::Role(Role::Streams | Role::ConnectWorker | Role::Connector | Role::MirrorMaker) => {
             !inferred.is_doubtful
@@ -316,9 +312,9 @@ fn is_framework_client(part: &Client) -> bool {
         && part.layered().is_none_or(|client| client.inference.is_none())
 }
 
-fn build_classification(document: &Client, tally: &Tally<'_>, kind: Kind, because: String) -> Classification {
+fn build_classification(client: &Client, tally: &Tally<'_>, kind: Kind, because: String) -> Classification {
     let is_scala = kind.is_client() && clients::is_scala(tally);
-    let views = view::build_views(document, tally, kind);
+    let views = view::build_views(client, tally, kind);
     let is_prefixed = tally.is_under_prefix();
     Classification { kind, because, views, is_doubtful: false, is_scala, is_prefixed, parts: Vec::new() }
 }

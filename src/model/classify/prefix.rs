@@ -24,11 +24,11 @@ struct PrefixedKey<'a> {
 
 /// Returns the prefix shared by nearly all client keys, including its trailing dot. At least two settings
 /// must use it.
-pub(super) fn common_prefix(document: &Client) -> Option<&str> {
+pub(super) fn common_prefix(configured: &Client) -> Option<&str> {
     // A prefix that names a client, such as `order-producer.`, is left to `split_by_prefix`.
     let names_client =
         |prefix: &str| ClientType::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
-    let prefixes = document.entries().filter_map(|entry| Some(PrefixedKey::of(entry.key)?.prefix));
+    let prefixes = configured.entries().filter_map(|entry| Some(PrefixedKey::of(entry.key)?.prefix));
     let groups = group_by_key(prefixes.filter(|prefix| !names_client(prefix)).map(|prefix| (prefix, ())));
 
     let count_within = |outer: &str| -> usize {
@@ -42,12 +42,12 @@ pub(super) fn common_prefix(document: &Client) -> Option<&str> {
 /// Returns the prefixes that may configure a client. `whole` is the kind of the file if it is read as one, and `is_plain`
 /// says whether its bare keys form a client.
 pub(super) fn client_prefixes(
-    document: &Client,
+    configured: &Client,
     whole: Kind,
     is_prefixed: bool,
     is_plain: bool,
 ) -> BTreeSet<&str> {
-    let keys: Vec<_> = prefixed_keys(document).collect();
+    let keys: Vec<_> = prefixed_keys(configured).collect();
     let addresses = keys.iter().filter(|(prefixed, _)| prefixed.key == key::BOOTSTRAP_SERVERS);
     let mut prefixes: BTreeSet<_> = addresses.map(|(prefixed, _)| prefixed.prefix).collect();
 
@@ -65,7 +65,7 @@ pub(super) fn client_prefixes(
             looks_foreign(prefix, key, entry)
                 && !has_address(prefix)
                 && sizes[prefix].len() == 1
-                && prefixed_names(document).filter(|(_, other, _)| *other == prefix).nth(1).is_none()
+                && prefixed_names(configured).filter(|(_, other, _)| *other == prefix).nth(1).is_none()
         };
 
         (is_delivery_setting(key, entry, is_kafka_file) && !is_stray())
@@ -86,9 +86,9 @@ pub(super) fn client_prefixes(
 }
 
 /// Returns the prefixes that have both serializers or both deserializers. A slip of the prefix does not repeat like that.
-pub(super) fn prefixes_with_both_serdes(document: &Client) -> BTreeSet<&str> {
+pub(super) fn prefixes_with_both_serdes(client: &Client) -> BTreeSet<&str> {
     let keys: HashSet<_> =
-        prefixed_keys(document).map(|(prefixed, _)| (prefixed.prefix, prefixed.key)).collect();
+        prefixed_keys(client).map(|(prefixed, _)| (prefixed.prefix, prefixed.key)).collect();
     let has_partner = |(prefix, serde): &&(&str, KeyId)| match *serde {
         key::KEY_SERIALIZER => keys.contains(&(prefix, key::VALUE_SERIALIZER)),
         key::KEY_DESERIALIZER => keys.contains(&(prefix, key::VALUE_DESERIALIZER)),
@@ -104,16 +104,16 @@ pub(super) fn looks_foreign(prefix: &str, key: KeyId, entry: ClientEntry<'_>) ->
 }
 
 /// Whether the keys without a prefix are a client of their own, even beside a prefixed one.
-pub(super) fn bare_keys_form_client(document: &Client) -> bool {
-    if document
+pub(super) fn bare_keys_form_client(client: &Client) -> bool {
+    if client
         .entries()
         .any(|entry| shows_client(PrefixKind::Plain.split(entry.key).map_or(entry.key, |(_, name)| name)))
     {
         return true;
     }
 
-    let Some(role) = FileName::of(document.file_name()).client() else { return false };
-    !prefixed_keys(document).any(|(prefixed, entry)| {
+    let Some(role) = FileName::of(client.file_name()).client() else { return false };
+    !prefixed_keys(client).any(|(prefixed, entry)| {
         prefixed.key == key::BOOTSTRAP_SERVERS
             && FileName::of(entry.key).client().is_none_or(|named| named == role)
     })
@@ -158,17 +158,17 @@ pub(super) fn is_delivery_setting(key: KeyId, entry: ClientEntry<'_>, is_kafka_f
 }
 
 /// Returns each entry that has a client's key in any spelling under an application's prefix, with the two parts.
-pub(super) fn prefixed_names(document: &Client) -> impl Iterator<Item = (ClientEntry<'_>, &str, KeyId)> {
+pub(super) fn prefixed_names(client: &Client) -> impl Iterator<Item = (ClientEntry<'_>, &str, KeyId)> {
     let is_framework = |segment| matches!(segment, "camel" | "micronaut" | "mp" | "quarkus" | "spring");
-    document.entries().filter(|entry| KeyId::named(entry.key).is_none()).filter_map(move |entry| {
+    client.entries().filter(|entry| KeyId::named(entry.key).is_none()).filter_map(move |entry| {
         let (prefix, key) = split_own_name(entry.key)?;
         (may_have_own_prefix(entry.key) && !prefix.split('.').any(is_framework))
             .then_some((entry, prefix, key))
     })
 }
 
-fn prefixed_keys(document: &Client) -> impl Iterator<Item = (PrefixedKey<'_>, ClientEntry<'_>)> {
-    let keys = document.entries().filter_map(|entry| Some((PrefixedKey::of(entry.key)?, entry)));
+fn prefixed_keys(client: &Client) -> impl Iterator<Item = (PrefixedKey<'_>, ClientEntry<'_>)> {
+    let keys = client.entries().filter_map(|entry| Some((PrefixedKey::of(entry.key)?, entry)));
     keys.filter(|(_, entry)| may_have_own_prefix(entry.key) && !is_framework_key(entry.key))
 }
 

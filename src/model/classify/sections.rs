@@ -57,22 +57,22 @@ pub(crate) fn split_by_prefix(
     }
 
     let respelled = with_dotted_keys(file.whole(), whole);
-    let document = respelled.as_ref().unwrap_or(file.whole());
+    let keys = respelled.as_ref().unwrap_or(file.whole());
 
     let has_bare_keys = whole.is_client() && !is_prefixed;
-    let is_plain = has_bare_keys && bare_keys_form_client(document);
-    let mut prefixes = client_prefixes(document, whole, is_prefixed, is_plain);
+    let is_plain = has_bare_keys && bare_keys_form_client(keys);
+    let mut prefixes = client_prefixes(keys, whole, is_prefixed, is_plain);
     if has_bare_keys && !reaches_client_whole {
-        prefixes.extend(prefixes_with_both_serdes(document));
+        prefixes.extend(prefixes_with_both_serdes(keys));
     }
     if is_prefixed {
-        prefixes.extend(common_prefix(document));
+        prefixes.extend(common_prefix(keys));
     }
     if prefixes.len() <= usize::from(is_prefixed && respelled.is_none()) || prefixes.len() > MAX_PREFIXES {
         return None;
     }
 
-    let mut sections: Vec<_> = prefixes.into_iter().map(|prefix| Section::new(document, prefix)).collect();
+    let mut sections: Vec<_> = prefixes.into_iter().map(|prefix| Section::new(keys, prefix)).collect();
     // Addresses alone say too little, and a file in which no client is read already has a gap.
     let adds_nothing = |section: &Section<'_>| {
         let replaces_bare_keys = has_bare_keys && !is_plain && section.tally.has(KeyMark::Bootstrap);
@@ -85,9 +85,9 @@ pub(crate) fn split_by_prefix(
     }
 
     if is_plain {
-        sections.insert(0, Section::new(document, ""));
+        sections.insert(0, Section::new(keys, ""));
     }
-    for entry in document.entries() {
+    for entry in keys.entries() {
         // A longer prefix sorts after its parents.
         let owner = sections.iter_mut().rfind(|section| entry.key.starts_with(section.tally.prefix()));
         if let Some(section) = owner {
@@ -106,7 +106,7 @@ pub(crate) fn split_by_prefix(
                 .at(section.entries.first()?.key_span),
         )
     });
-    let clients = read.iter().map(|section| section.client(file.whole(), document, &read)).collect();
+    let clients = read.iter().map(|section| section.client(file.whole(), keys, &read)).collect();
     Some(attach(file.clone().with_gaps(gaps), clients))
 }
 
@@ -144,33 +144,34 @@ pub(super) fn renamed(entry: ClientEntry<'_>, key: String) -> LayerSetting {
 }
 
 impl<'a> Section<'a> {
-    fn new(document: &'a Client, prefix: &'a str) -> Self {
-        let tally = Tally::with_prefix(prefix, document);
-        let names = [FileName::of(prefix), FileName::of(document.file_name())];
+    fn new(client: &'a Client, prefix: &'a str) -> Self {
+        let tally = Tally::with_prefix(prefix, client);
+        let names = [FileName::of(prefix), FileName::of(client.file_name())];
         let name = names.iter().find(|name| name.client().is_some()).unwrap_or(&names[1]);
         let kind = infer_prefixed_kind(&tally, name).0;
-        Self { views: build_views(document, &tally, kind), tally, kind, entries: Vec::new() }
+        Self { views: build_views(client, &tally, kind), tally, kind, entries: Vec::new() }
     }
 
     fn is_parent_of(&self, other: &Self) -> bool {
         other.tally.prefix().strip_prefix(self.tally.prefix()).is_some_and(|rest| !rest.is_empty())
     }
 
-    fn client(&self, file: &Client, document: &Client, sections: &[&Self]) -> LayeredClient {
+    fn client(&self, file: &Client, configured: &Client, sections: &[&Self]) -> LayeredClient {
         let prefix = self.tally.prefix();
         let settings = self.entries.iter().map(|entry| renamed(*entry, entry.key[prefix.len()..].into()));
         let own_layer = ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) };
         let parents = sections.iter().filter(|other| other.is_parent_of(self));
-        let layers = parents.map(|parent| self.inherited_from(parent, document)).chain([own_layer]).collect();
+        let layers =
+            parents.map(|parent| self.inherited_from(parent, configured)).chain([own_layer]).collect();
 
-        let mut client = LayeredClient::new(document.source(), layers);
-        client.metadata.name = document.file_name().into();
+        let mut client = LayeredClient::new(configured.source(), layers);
+        client.metadata.name = configured.file_name().into();
         client.insertion = Some(if self.entries.iter().all(|entry| entry.raw_key() == entry.key) {
             file.insertion_under(prefix.into())
         } else {
             Arc::new(OwnNames::of(client.settings(), prefix.into()))
         });
-        client.is_unused = self.only_supplies(sections, document);
+        client.is_unused = self.only_supplies(sections, configured);
         client.metadata.is_completed = client.is_unused;
 
         if !prefix.is_empty() {
@@ -187,17 +188,17 @@ impl<'a> Section<'a> {
     }
 
     /// Returns the keys of `parent` that this section's clients read and do not set.
-    fn inherited_from(&self, parent: &Self, document: &Client) -> ClientLayer {
+    fn inherited_from(&self, parent: &Self, configured: &Client) -> ClientLayer {
         let mut settings = Vec::new();
         for view in &self.views {
-            let own_names: HashSet<_> = view.settings(document).map(|(name, _)| name).collect();
+            let own_names: HashSet<_> = view.settings(configured).map(|(name, _)| name).collect();
             let client = view.role.client().filter(|client| self.tally.uses_prefix_for(*client));
 
             // A prefix without a role of its own gets none from its parent.
             let suits = |key: KeyId| self.kind != Kind::Client || key.is_known_to(ClientType::Admin);
-            let offered = client_view(document, &parent.tally, view.role, true);
+            let offered = client_view(configured, &parent.tally, view.role, true);
             let shared = offered
-                .settings(document)
+                .settings(configured)
                 .filter(|(name, _)| KeyId::named(name).is_some_and(suits) && !own_names.contains(name));
             settings.extend(shared.map(|(name, entry)| {
                 let name = format!("{}{name}", client.map_or("", |client| client.prefix()));
@@ -208,7 +209,7 @@ impl<'a> Section<'a> {
     }
 
     /// Whether the section has nothing but keys for the clients under other prefixes.
-    fn only_supplies(&self, sections: &[&Self], document: &Client) -> bool {
+    fn only_supplies(&self, sections: &[&Self], client: &Client) -> bool {
         let children = sections.iter().filter(|other| self.is_parent_of(other));
         let roles: Vec<_> = children.flat_map(|child| &child.views).map(|view| view.role).collect();
         let has_own_client = |view: &View| {
@@ -216,7 +217,7 @@ impl<'a> Section<'a> {
             if self.kind != Kind::Client && roles.iter().filter(|role| **role == view.role).count() < 2 {
                 return true;
             }
-            let mut keys = view.settings(document).filter_map(|(name, _)| KeyId::named(name));
+            let mut keys = view.settings(client).filter_map(|(name, _)| KeyId::named(name));
             keys.any(|key| key == key::GROUP_ID || (key != key::RETRIES && decides_guarantee(key)))
         };
 

@@ -1,4 +1,4 @@
-//! Counts the classification marks in a document.
+//! Counts the classification marks among a client's entries.
 
 use memchr::memmem;
 
@@ -21,22 +21,23 @@ use crate::{
 /// Classification compares the counts, and cites the first entry in its reason. With a prefix, only the keys
 /// under that prefix are counted.
 pub(super) struct Tally<'a> {
-    document: &'a Client,
+    client: &'a Client,
     count: [u32; MARK_COUNT],
     first: [u32; MARK_COUNT],
     prefix: &'a str,
 }
 
 impl<'a> Tally<'a> {
-    pub(super) fn of(document: &'a Client) -> Self {
-        Self::with_prefix("", document)
+    pub(super) fn of(client: &'a Client) -> Self {
+        Self::with_prefix("", client)
     }
 
     /// Counts only the keys that start with `prefix`, after stripping it.
-    pub(super) fn with_prefix(prefix: &'a str, document: &'a Client) -> Self {
-        let mut tally = Self { document, count: [0; MARK_COUNT], first: [u32::MAX; MARK_COUNT], prefix };
-        let named_for = FileName::of(document.file_name()).client();
-        for (index, entry) in (0..).zip(document.entries()) {
+    pub(super) fn with_prefix(prefix: &'a str, configured: &'a Client) -> Self {
+        let mut tally =
+            Self { client: configured, count: [0; MARK_COUNT], first: [u32::MAX; MARK_COUNT], prefix };
+        let named_for = FileName::of(configured.file_name()).client();
+        for (index, entry) in (0..).zip(configured.entries()) {
             let Some(name) = intended_key(entry).strip_prefix(prefix) else { continue };
             let mut add = |mark: KeyMark| {
                 let at = mark as usize;
@@ -46,7 +47,7 @@ impl<'a> Tally<'a> {
             // Confluent's template for every client has acks=all and session.timeout.ms.
             let is_from_template = named_for == Some(ClientType::Consumer)
                 && (name, entry.known_value()) == ("acks", Some("all"))
-                && document.last("session.timeout.ms").is_some();
+                && configured.last("session.timeout.ms").is_some();
             marks::for_each_mark(name, entry.marked_value(), |mark| {
                 if !(is_from_template && matches!(mark, KeyMark::Producer)) {
                     add(mark);
@@ -77,7 +78,7 @@ impl<'a> Tally<'a> {
 
     /// Whether the file sets this key under the prefix.
     pub(super) fn has_key(&self, name: &str) -> bool {
-        self.document.last(&format!("{}{name}", self.prefix)).is_some()
+        self.client.last(&format!("{}{name}", self.prefix)).is_some()
     }
 
     pub(super) fn sum(&self, marks: &[KeyMark]) -> u32 {
@@ -87,7 +88,7 @@ impl<'a> Tally<'a> {
     /// Returns the first entry with one of `marks`. Earlier marks take priority.
     pub(super) fn first_entry(&self, marks: &[KeyMark]) -> Option<ClientEntry<'a>> {
         let index = marks.iter().map(|&mark| self.first[mark as usize]).find(|&index| index != u32::MAX)?;
-        Some(self.document.entry(index as usize))
+        Some(self.client.entry(index as usize))
     }
 
     /// Scores the evidence from unprefixed keys that `client` reads the file. A serializer or deserializer
@@ -109,8 +110,8 @@ impl<'a> Tally<'a> {
         let prefixes =
             ClientType::ALL.into_iter().filter(|&client| self.has(client_prefix_mark(client))).count();
         let has_bare_client = || {
-            FileName::of(self.document.file_name()).client() == Some(client)
-                || self.document.entries().any(|entry| shows_client(entry.key))
+            FileName::of(self.client.file_name()).client() == Some(client)
+                || self.client.entries().any(|entry| shows_client(entry.key))
         };
         self.has(client_prefix_mark(client))
             && (prefixes > 1
@@ -120,33 +121,31 @@ impl<'a> Tally<'a> {
     }
 
     pub(super) fn is_under_prefix(&self) -> bool {
-        !self.prefix.is_empty() || is_section(self.document)
+        !self.prefix.is_empty() || is_section(self.client)
     }
 
     /// Whether the bare keys are a client, although the file has keys of Spring or Quarkus.
     pub(super) fn is_of_mixed_file(&self) -> bool {
         self.sum(&[KeyMark::Spring, KeyMark::Quarkus]) > 0
             && self.prefix.is_empty()
-            && self.document.client_kind().is_none()
-            && FileUse::of(self.document, Loading::NotSeen) == FileUse::Both
+            && self.client.client_kind().is_none()
+            && FileUse::of(self.client, Loading::NotSeen) == FileUse::Both
     }
 
     /// Whether the word `kafka` appears anywhere in the file.
     pub(super) fn mentions_kafka(&self) -> bool {
-        memmem::find(self.document.source().bytes(), b"kafka").is_some()
+        memmem::find(self.client.source().bytes(), b"kafka").is_some()
     }
 
     /// Whether the file has a key that only a producer or a consumer reads, or one that can disable idempotence.
     pub(super) fn has_role_key(&self) -> bool {
         self.evidence_score(ClientType::Producer) + self.evidence_score(ClientType::Consumer) > 0
-            || self.document.last(key::RETRIES.name()).is_some()
+            || self.client.last(key::RETRIES.name()).is_some()
     }
 
     /// Returns the counted keys that a client defines.
     pub(super) fn client_keys(&self) -> impl Iterator<Item = KeyId> {
-        self.document
-            .entries()
-            .filter_map(|entry| KeyId::named(intended_key(entry).strip_prefix(self.prefix)?))
+        self.client.entries().filter_map(|entry| KeyId::named(intended_key(entry).strip_prefix(self.prefix)?))
     }
 
     /// Whether none of the counted keys is a client key.

@@ -22,12 +22,12 @@ const TOOL_SIGNATURES: [(Dialect, &str, &str); 10] = [
 ];
 
 /// Identifies the tool that a file configures, provided that the file mentions Kafka.
-pub(super) fn detect_tool(document: &Client) -> Option<(Dialect, String)> {
-    memmem::find(document.source().bytes(), b"kafka")?;
+pub(super) fn detect_tool(client: &Client) -> Option<(Dialect, String)> {
+    memmem::find(client.source().bytes(), b"kafka")?;
     let mentions_kafka =
         |entry: ClientEntry<'_>| entry.key.contains("kafka") || entry.marked_value().contains("kafka");
-    document.entries().any(mentions_kafka).then_some(())?;
-    let (dialect, entry) = document.entries().find_map(|entry| {
+    client.entries().any(mentions_kafka).then_some(())?;
+    let (dialect, entry) = client.entries().find_map(|entry| {
         let last = entry.key.rsplit('.').next().unwrap_or_default();
         let matches_entry = |(_, name, value): &&(Dialect, &str, &str)| {
             let is_named = if name.ends_with('.') { entry.key.starts_with(name) } else { last == *name };

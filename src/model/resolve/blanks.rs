@@ -18,7 +18,7 @@ const DEPLOYED_KEYS: [KeyId; 3] = [key::BOOTSTRAP_SERVERS, key::GROUP_ID, key::S
 /// The number of empty values from which a file is a form to fill in.
 const BLANKS_IN_A_FORM: usize = 4;
 
-/// Whether an entry is empty on purpose. `is_complete` says that nothing is added to its document.
+/// Whether an entry is empty on purpose. `is_complete` says that nothing is added to its client.
 pub(crate) fn is_intentionally_blank(entry: ClientEntry<'_>, is_complete: bool) -> bool {
     if !is_blank(&entry) {
         return false;
@@ -26,13 +26,13 @@ pub(crate) fn is_intentionally_blank(entry: ClientEntry<'_>, is_complete: bool) 
     if is_left_blank_in_form(entry) {
         return true;
     }
-    let document = entry.client();
-    let is_application = document.client_kind().is_some_and(ClientKind::is_application_client);
+    let client = entry.client();
+    let is_application = client.client_kind().is_some_and(ClientKind::is_application_client);
     // `${JAAS_CONFIG:}` keeps credentials out of the file.
     if is_application && is_deployed_key(entry.key) && (uses_default(entry) || !is_secret_key(entry.key)) {
         return true;
     }
-    !is_complete && document.entries().filter(is_blank).nth(BLANKS_IN_A_FORM - 1).is_some()
+    !is_complete && client.entries().filter(is_blank).nth(BLANKS_IN_A_FORM - 1).is_some()
 }
 
 /// Whether an entry is empty in a file such as `producer.properties.example`. Its value is then unknown.
@@ -72,7 +72,7 @@ pub(super) fn apply_deployed_values(client: &mut ResolvedClient<'_>, is_complete
         let setting_of =
             |index| client.effective.settings.iter().find(|setting| setting.entry() == Some(index));
         let entries = client
-            .document
+            .configured
             .entries()
             .map(|entry| (entry, setting_of(entry.index).map(|setting| setting.definition.key)));
         !is_complete && client.inner.is_none() && is_blank_template(&entries)

@@ -94,7 +94,7 @@ pub(super) fn keep_common_guarantees(effective: &mut Effective<'_>, other: &Effe
 /// `prefixes` are the key prefixes that configure the client, from lowest to highest priority.
 pub(super) fn apply_open_layers<'a>(
     effective: &mut Effective<'a>,
-    document: &Client,
+    configured: &Client,
     client: Option<&'a LayeredClient>,
     template: Option<&Template<'_>>,
     prefixes: &[String],
@@ -115,7 +115,7 @@ pub(super) fn apply_open_layers<'a>(
             continue;
         }
         let name = setting.definition.key.name();
-        let explicit = setting.entry().and_then(|entry| document.entries_from(entry).next());
+        let explicit = setting.entry().and_then(|entry| configured.entries_from(entry).next());
         let explicit = explicit.map(|entry| entry.key);
         let names = prefixes.iter().rev().map(|prefix| format!("{prefix}{name}"));
         // In a plain client, the entry has already won over its other prefixes and aliases.

@@ -12,10 +12,10 @@ use crate::{
 
 /// A client resolved on one release.
 ///
-/// It pairs the effective configuration with the document that it came from, so that values can be traced to
+/// It pairs the effective configuration with the `Client` that it came from, so that values can be traced to
 /// their entries. A guarantee is `None` unless it is certain.
 pub(crate) struct ResolvedClient<'a> {
-    pub(crate) document: &'a Client,
+    pub(crate) configured: &'a Client,
     /// The client's name within the framework that creates it, if any.
     pub(crate) inner: Option<FrameworkClientName<'a>>,
     /// The entries for this client that its framework ignores.
@@ -25,18 +25,18 @@ pub(crate) struct ResolvedClient<'a> {
 
 impl<'a> ResolvedClient<'a> {
     pub(crate) fn path(&self) -> &'a str {
-        self.document.source().name()
+        self.configured.source().name()
     }
 
     /// Returns a name that distinguishes this client from the others in its file, if one is needed.
     pub(crate) fn name(&self) -> Option<String> {
-        let names = [self.inner.map(|inner| inner.qualified_name()), self.document.label()];
+        let names = [self.inner.map(|inner| inner.qualified_name()), self.configured.label()];
         names.into_iter().flatten().reduce(|names, name| format!("{names}, {name}"))
     }
 
     /// Returns the document entry that sets `key`, if any.
     pub(crate) fn entry(&self, key: KeyId) -> Option<ClientEntry<'a>> {
-        self.document.entries_from(self.effective.setting(key)?.entry()?).next()
+        self.configured.entries_from(self.effective.setting(key)?.entry()?).next()
     }
 
     /// Whether `key` gets a new random value each time the application starts.
@@ -57,16 +57,16 @@ pub(crate) struct OverriddenValue<'a> {
 
 /// Returns the lower-priority values that `setting` overrides in this release, highest priority first.
 pub(crate) fn overridden_values<'a>(
-    document: &'a Client,
+    configured: &'a Client,
     setting: &Setting<'_>,
     version: Version,
 ) -> Vec<OverriddenValue<'a>> {
     if setting.by.is_none() {
         return Vec::new();
     }
-    let Some(client) = document.layered() else { return Vec::new() };
+    let Some(client) = configured.layered() else { return Vec::new() };
 
-    let key = setting.entry().map_or(setting.definition.key.name(), |entry| document.entry(entry).key);
+    let key = setting.entry().map_or(setting.definition.key.name(), |entry| configured.entry(entry).key);
     let applies = |other: &&client::LayerSetting| {
         other.key == key
             && other.explicit != Explicit::No

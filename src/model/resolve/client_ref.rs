@@ -14,7 +14,7 @@ pub struct ClientRef<'a> {
     /// The configuration that creates the client.
     pub subject: &'a ClientConfig<'a>,
     /// The file, or the part of it that contains the settings.
-    pub document: &'a Client,
+    pub configured: &'a Client,
     /// The client's role.
     pub role: Role,
     /// The client's name within the framework that creates it, if any.
@@ -24,9 +24,9 @@ pub struct ClientRef<'a> {
 impl<'a> ClientRef<'a> {
     /// Returns the clients that `config` creates in either of the two releases.
     pub fn all(config: &'a ClientConfig<'a>, versions: [Version; 2]) -> Vec<Self> {
-        let document = config.document;
+        let configured = config.client;
         if config.role.client().is_some() {
-            return vec![Self { subject: config, document, role: config.role, inner: None }];
+            return vec![Self { subject: config, configured, role: config.role, inner: None }];
         }
 
         let after = config.resolve_known_settings(None, versions[1]);
@@ -43,7 +43,7 @@ impl<'a> ClientRef<'a> {
             if clients.iter().all(|listed| listed.inner != client.inner) {
                 clients.push(Self {
                     subject: config,
-                    document,
+                    configured,
                     role: client.effective.role,
                     inner: client.inner,
                 });
@@ -64,23 +64,23 @@ impl<'a> ClientRef<'a> {
 
     /// Returns the client's name together with its bean, channel and profile.
     pub(crate) fn title(&self) -> String {
-        self.document
+        self.configured
             .label()
             .map_or_else(|| self.name(), |label| format!("{} ({})", self.name(), escaped(&label)))
     }
 
     /// Returns the id that `ackward guarantees` shows for the client.
     pub(crate) fn id(&self) -> String {
-        self.document.identity().id(Some(self.role), self.inner.map(|inner| inner.qualified_name()))
+        self.configured.identity().id(Some(self.role), self.inner.map(|inner| inner.qualified_name()))
     }
 
     /// Formats the location of an entry: `line 3`, or `path:3` if it is in another file.
     pub(crate) fn format_location(&self, entry: usize) -> String {
-        self.document.entry(entry).describe()
+        self.configured.entry(entry).describe()
     }
 
     /// The line on which an entry begins.
     pub fn line(&self, entry: usize) -> usize {
-        self.document.entry(entry).line
+        self.configured.entry(entry).line
     }
 }

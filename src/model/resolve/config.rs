@@ -26,11 +26,11 @@ use crate::{
 /// It contains the inputs that do not depend on the release, so it can be built once and resolved on many
 /// releases. A shared file has one for each role, and a MirrorMaker 2 file has one for each enabled flow.
 pub struct ClientConfig<'a> {
-    /// The file, or the part of it that contains the settings.
-    pub document: &'a Client,
+    /// The client whose entries are the settings.
+    pub client: &'a Client,
     /// The role of the client or the framework.
     pub role: Role,
-    /// The index of `document` among the parts of its file. 0 for a file without parts.
+    /// The index of `client` among the parts of its file. 0 for a file without parts.
     pub(crate) part: usize,
     pub(crate) settings: ClientSettings<'a>,
     /// The framework's configuration, or `None` for a plain client.
@@ -66,35 +66,35 @@ impl<'a> ClientConfig<'a> {
     }
 
     /// Returns the configuration of each role and framework that reads one client's entries.
-    pub(crate) fn of(document: &'a Client, classification: &Classification, complete: bool) -> Vec<Self> {
+    pub(crate) fn of(configured: &'a Client, classification: &Classification, complete: bool) -> Vec<Self> {
         // No key of a UTF-16 file reaches a client.
-        if document.layered().is_some_and(LayeredClient::is_unattached) || document.is_utf16() {
+        if configured.layered().is_some_and(LayeredClient::is_unattached) || configured.is_utf16() {
             return Vec::new();
         }
 
-        let template = Template::of(document);
-        let parse_failure = startup::parse_failure(document);
-        let complete = is_complete(document, complete);
+        let template = Template::of(configured);
+        let parse_failure = startup::parse_failure(configured);
+        let complete = is_complete(configured, complete);
 
         let mut configs = Vec::new();
         for view in &classification.views {
-            let settings = ClientSettings::new(view, document);
-            let inherited = document.bases().zip(classification.kind.role());
+            let settings = ClientSettings::new(view, configured);
+            let inherited = configured.bases().zip(classification.kind.role());
             let inherited =
                 inherited.and_then(|(bases, kind)| bases::inherited_settings(bases, kind, view.role));
             let plain = view.role.client().map(|_| None);
             let frameworks = settings.frameworks().into_iter().map(Some).chain(plain);
             configs.extend(frameworks.enumerate().map(|(flow, framework)| Self {
-                document,
+                client: configured,
                 role: view.role,
                 part: 0,
                 settings: settings.clone(),
-                on_worker: merge_with_worker(document, framework.as_ref()),
+                on_worker: merge_with_worker(configured, framework.as_ref()),
                 framework,
                 flow,
                 connector: None,
                 complete,
-                fragment: Fragment::of(document, classification, complete),
+                fragment: Fragment::of(configured, classification, complete),
                 inherited: inherited.clone(),
                 template: template.clone(),
                 parse_failure,
@@ -137,13 +137,13 @@ impl<'a> ClientConfig<'a> {
 
     /// Returns the written configuration without its overrides, or `None` if it has none.
     pub(crate) fn without_overrides(&self) -> Option<Self> {
-        self.document.layered()?.overrides.first()?;
+        self.client.layered()?.overrides.first()?;
         Some(Self { scope: AnswerScope::WithoutOverrides, ..self.with_changes(&[], &[], "") })
     }
 
     /// Returns the reasons of the outside sources, such as a Vault import.
     pub(crate) fn outside_sources(&self) -> impl Iterator<Item = &'a str> {
-        let sources = layered_clients(self.document).flat_map(LayeredClient::unread_sources);
+        let sources = layered_clients(self.client).flat_map(LayeredClient::unread_sources);
         sources.filter(|source| source.is_outside).map(|source| source.reason.as_str())
     }
 
@@ -183,7 +183,7 @@ impl<'a> ClientConfig<'a> {
         version: Version,
     ) -> Vec<ResolvedClient<'_>> {
         let resolved = |inner, ignored, effective| ResolvedClient {
-            document: self.document,
+            configured: self.client,
             inner,
             ignored,
             effective: self.with_startup_failure(effective),
@@ -217,17 +217,17 @@ impl<'a> ClientConfig<'a> {
     fn with_startup_failure<'e>(&self, mut effective: Effective<'e>) -> Effective<'e> {
         if let Some((reason, exception)) = self.parse_failure {
             let is_malformed =
-                |entry| self.document.entries_from(entry).next().is_some_and(|entry| entry.is_malformed);
+                |entry| self.client.entries_from(entry).next().is_some_and(|entry| entry.is_malformed);
             return effective.with_load_failure(reason, exception, is_malformed);
         }
-        if let Some(client) = self.document.layered() {
+        if let Some(client) = self.client.layered() {
             startup::add_application_failure(&mut effective, client);
         }
         effective
     }
 
     fn mark_uncertain_values(&self, resolved: &mut ResolvedClient<'_>) {
-        let document = resolved.document;
+        let configured = resolved.configured;
         blanks::apply_deployed_values(resolved, self.complete);
 
         if resolved.effective.value(key::TRANSACTIONAL_ID) == Some(&Value::Unknown)
@@ -242,12 +242,12 @@ impl<'a> ClientConfig<'a> {
 
         let is_open =
             |client: &&LayeredClient| client.unread_sources().any(|source| self.scope.includes(source));
-        let client = layered_clients(document).find(is_open);
+        let client = layered_clients(configured).find(is_open);
         if client.is_some() || self.template.is_some() {
             let prefixes = self.prefixes(resolved.inner, resolved.effective.version);
             certainty::apply_open_layers(
                 &mut resolved.effective,
-                document,
+                configured,
                 client,
                 self.template.as_ref(),
                 &prefixes,
@@ -255,22 +255,23 @@ impl<'a> ClientConfig<'a> {
             );
         }
 
-        if let Some(client) = document.layered().filter(|client| !client.application.if_imported.is_empty()) {
+        if let Some(client) = configured.layered().filter(|client| !client.application.if_imported.is_empty())
+        {
             let imported = self.with_changes(&client.application.if_imported, &[], "");
             for other in imported.resolve_known_settings(resolved.inner, resolved.effective.version) {
                 certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
             }
         }
 
-        let of_client = document.layered().into_iter().flat_map(|client| &client.caveats);
-        let of_fragment = self.fragment.map(|fragment| fragment.caveats(document, &resolved.effective));
-        let of_overrides: Vec<_> = match document.layered() {
+        let of_client = configured.layered().into_iter().flat_map(|client| &client.caveats);
+        let of_fragment = self.fragment.map(|fragment| fragment.caveats(configured, &resolved.effective));
+        let of_overrides: Vec<_> = match configured.layered() {
             Some(client) if self.scope != AnswerScope::WithoutOverrides => {
                 client.overrides.iter().flat_map(Override::caveats).collect()
             }
             _ => Vec::new(),
         };
-        let above_bases = document.bases().zip(self.above_bases());
+        let above_bases = configured.bases().zip(self.above_bases());
         let evaluations = above_bases.as_ref().and_then(|(bases, above)| {
             let version = resolved.effective.version;
             let alone = self.resolve_known_settings(resolved.inner, version).pop()?;
@@ -311,7 +312,7 @@ impl<'a> ClientConfig<'a> {
             .settings
             .explicit
             .iter()
-            .filter_map(|setting| self.document.entry(setting.by.entry()?).key.strip_suffix(setting.key));
+            .filter_map(|setting| self.client.entry(setting.by.entry()?).key.strip_suffix(setting.key));
         prefixes.min_by_key(|prefix| std::cmp::Reverse(prefix.len())).unwrap_or_default().to_owned()
     }
 
@@ -337,7 +338,7 @@ impl<'a> ClientConfig<'a> {
         settings.explicit.retain(|setting| setting.by.entry().is_none_or(|entry| !removed.contains(&entry)));
 
         // The added settings must count as entries, because frameworks treat their own values differently.
-        let first = self.document.entries().len();
+        let first = self.client.entries().len();
         settings.explicit.extend(added.iter().enumerate().map(|(index, (key, value))| {
             let key = if self.framework.is_some() { key } else { key.strip_prefix(prefix).unwrap_or(key) };
             RawSetting { key, value, by: SetBy::Entry(first + index) }
@@ -350,11 +351,13 @@ impl<'a> ClientConfig<'a> {
         'a: 'b,
     {
         let framework = settings.frameworks().into_iter().nth(self.flow);
-        let Self { document, role, part, flow, connector, complete, fragment, parse_failure, .. } = *self;
+        let Self {
+            client: configured, role, part, flow, connector, complete, fragment, parse_failure, ..
+        } = *self;
 
-        let on_worker = merge_with_worker(document, framework.as_ref());
+        let on_worker = merge_with_worker(configured, framework.as_ref());
         ClientConfig {
-            document,
+            client: configured,
             role,
             part,
             settings,
@@ -374,15 +377,15 @@ impl<'a> ClientConfig<'a> {
 
 /// Layers a connector's settings over those of its worker.
 fn merge_with_worker<'a>(
-    document: &'a Client,
+    client: &'a Client,
     connector: Option<&FrameworkConfig<'a>>,
 ) -> Option<FrameworkConfig<'a>> {
-    let worker = document.worker()?;
+    let worker = client.worker()?;
     let view = classify_client_as(worker, Role::ConnectWorker, "").views.pop()?;
     Some(connector?.on_worker(&ClientSettings::new(&view, worker).frameworks().pop()?))
 }
 
-/// Returns the client of a document and, for a connector, that of its worker.
-fn layered_clients(document: &Client) -> impl Iterator<Item = &LayeredClient> {
-    [document.layered(), document.worker().and_then(Client::layered)].into_iter().flatten()
+/// Returns the layers of a client and, for a connector, those of its worker.
+fn layered_clients(client: &Client) -> impl Iterator<Item = &LayeredClient> {
+    [client.layered(), client.worker().and_then(Client::layered)].into_iter().flatten()
 }

@@ -47,32 +47,32 @@ pub(crate) struct PairingKey<'a> {
 
 impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
     fn from(client: &ClientRef<'a>) -> Self {
-        let document = client.document;
-        let identity = client.document.identity();
+        let configured = client.configured;
+        let identity = client.configured.identity();
 
         // One side may lack some profiles. A client without a profile therefore lists none, and can stand in for any.
-        let profile = document.profile();
+        let profile = configured.profile();
         let profiles = if profile.is_some() {
             let active =
-                document.layered().into_iter().flat_map(|client| &client.application.profiles.active);
+                configured.layered().into_iter().flat_map(|client| &client.application.profiles.active);
             sorted_unique(active.map(String::as_str).chain(profile))
         } else {
             Vec::new()
         };
 
-        let is_deployed = document.layered().is_some_and(|client| client.deployment.module.is_some());
+        let is_deployed = configured.layered().is_some_and(|client| client.deployment.module.is_some());
         Self {
             service: &identity.service,
             location: &identity.location,
-            path: document.source().name(),
+            path: configured.source().name(),
             kind: client.name(),
             // An id contains the file's name, which differs if two files are compared.
             name: if is_deployed {
                 identity.name.clone()
             } else {
-                document.layered().and_then(|layered| layered.name.clone())
+                configured.layered().and_then(|layered| layered.name.clone())
             },
-            endpoint: document.layered().and_then(LayeredClient::endpoint),
+            endpoint: configured.layered().and_then(LayeredClient::endpoint),
             profiles,
             is_base: profile.is_none(),
             container: identity.container.as_ref(),

@@ -11,22 +11,22 @@ use crate::{
     model::{classify::Classification, effective::Effective},
 };
 
-/// Whether a document is all that its client gets, if the user has `declared` that of every file. The declaration
+/// Whether a client's entries are all that it gets, if the user has `declared` that of every file. The declaration
 /// does not cover what a template's directives add, or what an operator or a chart gives to a Connect worker.
-pub(crate) fn is_complete(document: &Client, declared: bool) -> bool {
+pub(crate) fn is_complete(client: &Client, declared: bool) -> bool {
     let is_completed_elsewhere = || {
-        let is_worker = matches!(document.client_kind(), Some(ClientKind::Worker | ClientKind::LikelyWorker));
-        is_templated(document)
-            || Host::of(document) == Some(Host::Strimzi)
-            || (is_worker && document.has_external_settings())
+        let is_worker = matches!(client.client_kind(), Some(ClientKind::Worker | ClientKind::LikelyWorker));
+        is_templated(client)
+            || Host::of(client) == Some(Host::Strimzi)
+            || (is_worker && client.has_external_settings())
     };
-    (declared && !is_completed_elsewhere()) || document.layered().is_some_and(|client| client.is_complete)
+    (declared && !is_completed_elsewhere()) || client.layered().is_some_and(|layered| layered.is_complete)
 }
 
 /// Returns the longest prefix that is removed from a client's entries, such as `kafka.producer.`.
-pub(crate) fn section_prefix<'a>(document: &'a Client, client: &Effective<'_>) -> &'a str {
+pub(crate) fn section_prefix<'a>(configured: &'a Client, client: &Effective<'_>) -> &'a str {
     let prefixes = client.settings.iter().filter_map(|setting| {
-        document.entries_from(setting.entry()?).next()?.key.strip_suffix(setting.definition.key.name())
+        configured.entries_from(setting.entry()?).next()?.key.strip_suffix(setting.definition.key.name())
     });
     prefixes.max_by_key(|prefix| prefix.len()).unwrap_or_default()
 }
@@ -46,7 +46,7 @@ pub(super) enum Fragment {
 
 impl Fragment {
     /// Classifies one part of a file. A section counts as a whole client if the user declares it `complete`.
-    pub(super) fn of(document: &Client, classification: &Classification, complete: bool) -> Option<Self> {
+    pub(super) fn of(configured: &Client, classification: &Classification, complete: bool) -> Option<Self> {
         if classification.is_scala {
             return Some(Self::Scala);
         }
@@ -54,8 +54,9 @@ impl Fragment {
             return None;
         }
 
-        let client = document.layered();
-        if client.is_none_or(|client| client.has_whole_files) && has_only_own_keys(document, classification) {
+        let client = configured.layered();
+        if client.is_none_or(|client| client.has_whole_files) && has_only_own_keys(configured, classification)
+        {
             return Some(Self::Unread);
         }
 
@@ -69,7 +70,7 @@ impl Fragment {
     }
 
     /// Returns a caveat for each guarantee that holds only if the client gets these settings and no others.
-    pub(super) fn caveats(self, document: &Client, effective: &Effective<'_>) -> Vec<Caveat> {
+    pub(super) fn caveats(self, client: &Client, effective: &Effective<'_>) -> Vec<Caveat> {
         let mut open = effective.clone();
         let replaceable =
             effective.settings.iter().filter(|setting| self != Self::Section || setting.by.is_none());
@@ -97,12 +98,12 @@ impl Fragment {
                 Self::Section => format!("{key} is not set in this section, and the application may add it"),
             };
 
-            let is_prefixed = Host::of(document) == Some(Host::Application)
-                || document.layered().is_none_or(|client| {
-                    client.has_whole_files || client.inference == Some(Inference::CustomPrefix)
+            let is_prefixed = Host::of(client) == Some(Host::Application)
+                || client.layered().is_none_or(|layered| {
+                    layered.has_whole_files || layered.inference == Some(Inference::CustomPrefix)
                 });
             let key = if is_prefixed {
-                document.name_of(&format!("{}{key}", section_prefix(document, effective)))
+                client.name_of(&format!("{}{key}", section_prefix(client, effective)))
             } else {
                 key.into()
             };
@@ -122,9 +123,9 @@ impl Fragment {
     }
 }
 
-fn has_only_own_keys(document: &Client, classification: &Classification) -> bool {
-    let mut settings = classification.views.iter().flat_map(|view| view.settings(document));
+fn has_only_own_keys(client: &Client, classification: &Classification) -> bool {
+    let mut settings = classification.views.iter().flat_map(|view| view.settings(client));
     classification.kind.is_client()
-        && document.entries().len() > 0
+        && client.entries().len() > 0
         && settings.all(|(name, _)| KeyId::named(name).is_none())
 }

@@ -173,7 +173,7 @@ impl ResolvedClient<'_> {
         if status.holds.is_some() {
             return Vec::new();
         }
-        let Some(client) = self.document.layered() else { return Vec::new() };
+        let Some(client) = self.configured.layered() else { return Vec::new() };
 
         let status_key = [status.key.java_or_self()];
         let keys = guarantee.map_or(&status_key[..], |guarantee| guarantee.keys());
@@ -204,7 +204,7 @@ impl ResolvedClient<'_> {
         let entry = setting.and_then(Setting::entry);
 
         let fails = holds == Some(true) && self.effective.construction().verdict == StartupVerdict::Refuses;
-        let syntax_error = parse_failure(self.document).map(|_| "the file has a syntax error");
+        let syntax_error = parse_failure(self.configured).map(|_| "the file has a syntax error");
         if let Some(because) = syntax_error.or(fails.then_some(FAILS_TO_START)) {
             return GuaranteeStatus {
                 holds: None,
@@ -222,18 +222,19 @@ impl ResolvedClient<'_> {
         );
 
         if holds.is_none() && self.effective.certainty(key) == Certainty::Overridable {
-            let mut layers = self.document.layered().into_iter().flat_map(|client| &client.layers);
+            let mut layers = self.configured.layered().into_iter().flat_map(|client| &client.layers);
             let last_open = layers.rfind(|layer| layer.is_open_for(key.name()) && self.is_limited_by(layer));
             because.extend(last_open.and_then(|layer| layer.opened_at.as_ref()).map(reference_to));
         }
         if holds.is_none() {
-            let imported = self.document.layered().and_then(|client| client.application.if_imported.first());
+            let imported =
+                self.configured.layered().and_then(|client| client.application.if_imported.first());
             because.extend(imported.map(|(key, _)| {
                 format!("; {key} differs if the service imports its files, because it first asks for the profile `default`")
             }));
         }
         because.extend(
-            entry.and_then(|at| self.document.entries_from(at).next()?.setting()?.declaration_note()),
+            entry.and_then(|at| self.configured.entries_from(at).next()?.setting()?.declaration_note()),
         );
 
         let key = setting.map_or(key, |setting| setting.definition.key);

@@ -19,7 +19,7 @@ impl Closeness {
     /// Measures how close `other` is to `client`. `is_framework` is true if Streams or Connect creates
     /// `client`.
     pub(crate) fn of(client: &Client, is_framework: bool, other: &Client) -> Self {
-        let [client_path, other_path] = [client, other].map(|document| document.source().name());
+        let [client_path, other_path] = [client, other].map(|client| client.source().name());
         let directory = |path: &str| path.rfind('/').map_or(0, |end| end + 1);
         Self {
             same_directory: client_path[..directory(client_path)] == other_path[..directory(other_path)],

@@ -1,4 +1,4 @@
-//! Collects a document's settings for one role, such as producer or consumer.
+//! Collects a client's settings for one role, such as producer or consumer.
 
 use std::borrow::Cow;
 
@@ -24,7 +24,7 @@ const SERIALIZERS: [KeyId; 4] =
 #[derive(Clone)]
 pub(crate) struct ClientSettings<'a> {
     pub(crate) role: Role,
-    pub(crate) document: &'a Client,
+    pub(crate) client: &'a Client,
     /// Unprefixed settings, then prefixed ones, each in file order. The last one for a key wins.
     pub(crate) explicit: Vec<RawSetting<'a>>,
     /// The index of the first prefixed setting.
@@ -32,15 +32,15 @@ pub(crate) struct ClientSettings<'a> {
 }
 
 impl<'a> ClientSettings<'a> {
-    pub(crate) fn new(view: &View, document: &'a Client) -> Self {
+    pub(crate) fn new(view: &View, configured: &'a Client) -> Self {
         let explicit = view.seen.iter().map(|visible| {
-            let entry = document.entry(visible.entry);
+            let entry = configured.entry(visible.entry);
             let value = if is_left_blank_in_form(entry) { UNKNOWN } else { entry.marked_value() };
             RawSetting::from_entry(&entry.key[visible.prefix..], value, visible.entry)
         });
         Self {
             role: view.role,
-            document,
+            client: configured,
             explicit: explicit.collect(),
             first_prefixed: view.seen.partition_point(|visible| visible.prefix == 0),
         }
@@ -57,8 +57,8 @@ impl<'a> ClientSettings<'a> {
     /// Resolves the effective values, assuming that unread configuration sets nothing. Returns `None` if the
     /// release has no such client.
     pub(crate) fn resolve_known_settings(&self, version: Version, complete: bool) -> Option<Effective<'a>> {
-        let mut settings = settings_on_release(self.document, &self.explicit, version);
-        if complete && is_built_by_framework(self.document) {
+        let mut settings = settings_on_release(self.client, &self.explicit, version);
+        if complete && is_built_by_framework(self.client) {
             let by = SetBy::Framework { because: FrameworkDefault::Serializer.into(), of: None };
             let keys =
                 SERIALIZERS.iter().filter(|key| self.role.client().is_some_and(|of| key.is_known_to(of)));
@@ -74,7 +74,7 @@ impl<'a> ClientSettings<'a> {
             // An image or an operator adds the same values on every release.
             Role::ConnectWorker | Role::Connector => FrameworkConfig::read(
                 self.role,
-                &settings_on_release(self.document, &self.explicit, Version::NEWEST),
+                &settings_on_release(self.client, &self.explicit, Version::NEWEST),
             ),
             role => FrameworkConfig::read(role, &self.explicit),
         }
@@ -88,7 +88,7 @@ impl<'a> ClientSettings<'a> {
     /// Returns the value and entry of the last setting with this name, which is the one that takes effect.
     pub(crate) fn last_setting(&self, name: &str) -> Option<(&'a str, ClientEntry<'a>)> {
         let setting = self.explicit.iter().rfind(|setting| setting.key == name)?;
-        Some((setting.value, self.document.entry(setting.by.entry()?)))
+        Some((setting.value, self.client.entry(setting.by.entry()?)))
     }
 
     /// Returns the key that the client receives for the entry at this index.
@@ -103,21 +103,21 @@ impl<'a> ClientSettings<'a> {
 
 /// Whether a framework or an application's own code builds the client from these settings. It then supplies the
 /// serializers, so even a complete file may omit them.
-fn is_built_by_framework(document: &Client) -> bool {
-    document.client_kind().is_some_and(ClientKind::is_application_client)
-        && document.layered().is_some_and(|client| client.role.is_none())
+fn is_built_by_framework(client: &Client) -> bool {
+    client.client_kind().is_some_and(ClientKind::is_application_client)
+        && client.layered().is_some_and(|layered| layered.role.is_none())
 }
 
 /// Returns the settings that reach a client on a release: its framework's values, followed by the explicit
 /// ones.
 #[must_use]
 pub fn settings_on_release<'a, 'w>(
-    document: &'a Client,
+    client: &'a Client,
     explicit: &'w [RawSetting<'a>],
     version: Version,
 ) -> Cow<'w, [RawSetting<'a>]> {
-    let supplied = document.framework_settings();
-    let limited = document.release_limited_entries();
+    let supplied = client.framework_settings();
+    let limited = client.release_limited_entries();
     if supplied.is_empty() && limited.is_empty() {
         return explicit.into();
     }

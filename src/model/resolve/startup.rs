@@ -10,12 +10,12 @@ use crate::{
 };
 
 /// Returns the reason and the exception if the file's parser rejects the whole file.
-pub(super) fn parse_failure(document: &Client) -> Option<(Reason, &'static str)> {
-    if document.malformed().is_some() {
+pub(super) fn parse_failure(client: &Client) -> Option<(Reason, &'static str)> {
+    if client.malformed().is_some() {
         return Some((Reason::MalformedEscape, "IllegalArgumentException"));
     }
-    let exception = if document.syntax() == Syntax::Yaml { "YAMLException" } else { "JsonParseException" };
-    document.has_parse_error().then_some((Reason::BrokenSyntax, exception))
+    let exception = if client.syntax() == Syntax::Yaml { "YAMLException" } else { "JsonParseException" };
+    client.has_parse_error().then_some((Reason::BrokenSyntax, exception))
 }
 
 /// Returns the problem that prevents the client's application from starting on this release, if any.

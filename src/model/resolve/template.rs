@@ -16,7 +16,7 @@ const TAGS: [&str; 4] = ["{%", "{{", "<%", "%{"];
 /// A configuration file in which a template engine decides which lines apply.
 #[derive(Clone)]
 pub(super) struct Template<'a> {
-    document: &'a Client,
+    client: &'a Client,
     /// The offsets at which a run of conditional lines starts or ends, in order. `None` if they are not known.
     boundaries: Option<Vec<usize>>,
 }
@@ -24,32 +24,33 @@ pub(super) struct Template<'a> {
 impl<'a> Template<'a> {
     /// Analyses the document's conditional blocks. Returns `None` unless the document or its worker is a
     /// template.
-    pub(super) fn of(document: &'a Client) -> Option<Self> {
-        if !document.worker().into_iter().chain([document]).any(is_templated) {
+    pub(super) fn of(configured: &'a Client) -> Option<Self> {
+        if !configured.worker().into_iter().chain([configured]).any(is_templated) {
             return None;
         }
 
-        let is_one_file = !document.is_part() && document.layered().is_none() && document.worker().is_none();
+        let is_one_file =
+            !configured.is_part() && configured.layered().is_none() && configured.worker().is_none();
         // In `{% if a %}acks=1{% endif %}`, the setting is part of another entry's value.
-        let has_inline_setting = document.entries().filter(|entry| is_directive(entry.key)).any(|entry| {
-            let line = document.text(entry.span());
+        let has_inline_setting = configured.entries().filter(|entry| is_directive(entry.key)).any(|entry| {
+            let line = configured.text(entry.span());
             ["}", "%>"]
                 .iter()
                 .any(|end| line.split_once(end).is_some_and(|(_, rest)| rest.contains(char::is_alphabetic)))
         });
 
         let boundaries = if is_one_file && !has_inline_setting {
-            block_boundaries(document.source().bytes())
+            block_boundaries(configured.source().bytes())
         } else {
             None
         };
-        Some(Self { document, boundaries })
+        Some(Self { client: configured, boundaries })
     }
 
     /// Whether the template may determine the value of `key`. A key is certain only if its last line is
     /// outside all blocks.
     pub(super) fn may_affect(&self, key: &str) -> bool {
-        self.document.last(key).is_none_or(|entry| self.is_conditional(entry))
+        self.client.last(key).is_none_or(|entry| self.is_conditional(entry))
     }
 
     fn is_conditional(&self, entry: ClientEntry<'_>) -> bool {
@@ -63,10 +64,10 @@ impl<'a> Template<'a> {
 ///
 /// There are two kinds. One is an entry that only conditional lines override. The other is a delivery setting whose
 /// condition has another branch with a delivery setting.
-pub(crate) fn branch_dependent_entries(document: &Client) -> Vec<ClientEntry<'_>> {
-    let Some(template) = Template::of(document) else { return Vec::new() };
+pub(crate) fn branch_dependent_entries(client: &Client) -> Vec<ClientEntry<'_>> {
+    let Some(template) = Template::of(client) else { return Vec::new() };
     let delivery: Vec<ClientEntry<'_>> =
-        DeliveryUse::Decisive.keys().filter_map(|key| document.last(key)).collect();
+        DeliveryUse::Decisive.keys().filter_map(|key| client.last(key)).collect();
     let mut is_open = HashMap::new();
     let applies = |entry: &ClientEntry<'_>| {
         let later = is_open.get(entry.key).copied();
@@ -76,7 +77,7 @@ pub(crate) fn branch_dependent_entries(document: &Client) -> Vec<ClientEntry<'_>
                 && delivery.iter().any(|other| are_exclusive(*entry, *other))
         })
     };
-    document.entries().rev().filter(applies).collect()
+    client.entries().rev().filter(applies).collect()
 }
 
 /// Whether two entries are in different branches of one condition, so that no rendered file has both.
@@ -109,9 +110,9 @@ pub(crate) fn are_exclusive(a: ClientEntry<'_>, b: ClientEntry<'_>) -> bool {
     is_exclusive
 }
 
-/// Whether a document, or a properties file that its client reads, contains template directives.
-pub(super) fn is_templated(document: &Client) -> bool {
-    let locations = document
+/// Whether a client, or a properties file that it reads, contains template directives.
+pub(super) fn is_templated(client: &Client) -> bool {
+    let locations = client
         .layered()
         .into_iter()
         .flat_map(LayeredClient::settings)
@@ -120,12 +121,12 @@ pub(super) fn is_templated(document: &Client) -> bool {
     files.dedup_by(|a, b| a.id() == b.id());
     files.retain(|file| file.syntax() == Syntax::Properties);
     files.into_iter().flat_map(Document::entries).any(|entry| is_directive(entry.key))
-        || has_template_directive(document)
+        || has_template_directive(client)
 }
 
-/// Whether any entry in the document starts with a template tag.
-pub(crate) fn has_template_directive(document: &Client) -> bool {
-    document.entries().any(|entry| is_directive(entry.key))
+/// Whether any entry of the client starts with a template tag.
+pub(crate) fn has_template_directive(client: &Client) -> bool {
+    client.entries().any(|entry| is_directive(entry.key))
 }
 
 fn is_directive(key: &str) -> bool {

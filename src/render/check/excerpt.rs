@@ -338,8 +338,8 @@ mod tests {
     use crate::{base::source::Source, input::reader};
 
     fn excerpt(text: &str, spans: &[Span], width: usize) -> Excerpt {
-        let document = reader::read(Source::new("a.properties", text.as_bytes().to_vec()));
-        Excerpt::of(&Redaction::of(&document), spans, width)
+        let file = reader::read(Source::new("a.properties", text.as_bytes().to_vec()));
+        Excerpt::of(&Redaction::of(&file), spans, width)
     }
 
     #[test]

@@ -22,13 +22,9 @@ pub(super) fn fingerprints(report: &Report) -> Vec<String> {
 
     let mut fingerprints = Vec::new();
     for finding in report.findings.iter().chain(suppressed) {
-        let document = &report.file(finding.file).document;
-        let mut identity = format!(
-            "{}\0{}\0{}",
-            source_path(report, document.source()),
-            finding.rule,
-            finding.role().name()
-        );
+        let file = &report.file(finding.file).parsed;
+        let mut identity =
+            format!("{}\0{}\0{}", source_path(report, file.source()), finding.rule, finding.role().name());
         for (key, value) in values.by_key(finding, |key, value| redacted(key, value).into_owned()) {
             let _ = write!(identity, "\0{key}\0{}", value.as_deref().unwrap_or("\u{1}"));
         }

@@ -274,11 +274,11 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
         path: file.source().name(),
         role: file.role,
         role_because: &file.role_because,
-        source: file.document.source_kind(None),
+        source: file.parsed.source_kind(None),
         family: file.clients.family().name(),
         clients: release_names(file.clients),
         client_because: &file.client_because,
-        construction_sites: construction_sites(&file.document),
+        construction_sites: construction_sites(&file.parsed),
     });
 
     let findings = report.findings.iter().map(|finding| {
@@ -324,20 +324,20 @@ pub(crate) fn finding_to_json<'a>(
     secrets: &mut SecretsCache<'a>,
 ) -> FindingJson<'a> {
     // `upgrade` and `diff` list a finding under its client's file, even if it points into another.
-    let document = &report.file(finding.file).document;
-    let (source, span) = finding.span.map(|span| document.locate(span)).unzip();
-    let source = source.unwrap_or(document.source());
+    let file = &report.file(finding.file).parsed;
+    let (source, span) = finding.span.map(|span| file.locate(span)).unzip();
+    let source = source.unwrap_or(file.source());
     let start = span.map(|span| source.position(span.start));
     let end = span.map(|span| source.position(span.end));
 
     let is_local = |fix: &&Fix| {
-        fix.edits.iter().all(|edit| report.file(edit.file).document.locate(edit.span).1 == edit.span)
+        fix.edits.iter().all(|edit| report.file(edit.file).parsed.locate(edit.span).1 == edit.span)
     };
     let shown_fix = finding.fix.as_ref().filter(is_local).filter(|fix| is_free_of_secrets(fix, secrets));
 
     let hidden = secrets.file(finding.file);
     let related = finding.related.iter().map(|other| {
-        let (source, span) = report.file(other.file).document.locate(other.span);
+        let (source, span) = report.file(other.file).parsed.locate(other.span);
         let position = source.position(span.start);
         let message = hidden.scrub(&other.message);
         RelatedJson { path: source.name(), line: position.line, column: position.column, message }
@@ -358,8 +358,8 @@ pub(crate) fn finding_to_json<'a>(
         role: finding.role().name(),
         roles: finding.roles.iter().map(|role| role.name()).collect(),
         client_of: ClientOfJson::of(finding),
-        source: document.source_kind(finding.span),
-        profile: document.profile(finding.span),
+        source: file.source_kind(finding.span),
+        profile: file.profile(finding.span),
         family: finding.clients.family().name(),
         clients: release_names(finding.clients),
         message: hidden.scrub(&finding.message.to_string()).into_owned(),

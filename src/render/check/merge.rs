@@ -129,7 +129,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
 
         // A key that is not set has no line of its own. With one configuration, the file identifies the client.
         let is_missing = !shortfall.is_set && shortfall.key.is_some();
-        let is_file_wide = is_missing && report.file(finding.file).document.parts().is_empty();
+        let is_file_wide = is_missing && report.file(finding.file).parsed.parts().is_empty();
         let line = if is_file_wide { (finding.file, None) } else { line_of(finding) };
         let mistakes = by_line.entry(line).or_default();
         let at = mistakes.iter().position(|mistake| mistake.shares_cause(finding, shortfall));
@@ -332,13 +332,13 @@ impl Mistake<'_> {
         let items = sorted_unique(required.chain(plain));
         let items: Vec<_> = items.iter().map(String::as_str).collect();
 
-        let document = &report.file(merged.file).document;
-        let line = |finding: &Finding| finding.span.map(|span| document.source().line_at(span.start));
+        let file = &report.file(merged.file).parsed;
+        let line = |finding: &Finding| finding.span.map(|span| file.source().line_at(span.start));
         // A comment above one line does not cover the findings of another.
         let mut findings = self.shortfalls.iter().map(|(finding, _)| finding).chain(&self.rules);
         let is_on_one_line = merged.span.is_some() && findings.all(|finding| line(finding) == line(merged));
         let span = if is_on_one_line { merged.span } else { None };
-        describe_comment(document.document(), span, &items)
+        describe_comment(file.document(), span, &items)
     }
 
     /// Returns the advice for the mistake, and the finding whose fix goes with it. A requirement's remedy is preferred,

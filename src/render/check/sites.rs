@@ -19,9 +19,9 @@ pub(super) struct ConstructionSite {
     resolved: bool,
 }
 
-pub(super) fn construction_sites(document: &ParsedFile) -> Option<Vec<ConstructionSite>> {
-    let source = Some(document.source()).filter(|source| is_source_code(source.file_name()))?;
-    let clients = document.parts().iter().filter_map(Client::layered);
+pub(super) fn construction_sites(file: &ParsedFile) -> Option<Vec<ConstructionSite>> {
+    let source = Some(file.source()).filter(|source| is_source_code(source.file_name()))?;
+    let clients = file.parts().iter().filter_map(Client::layered);
     let by_site = group_by_key(clients.filter_map(|client| Some((client.site?.start, client.is_open()))));
     let site = |(start, open): (usize, Vec<bool>)| ConstructionSite {
         line: source.line_at(start),

@@ -91,7 +91,7 @@ impl FindingBlock<'_> {
         writeln!(out, "{}", style.fill(&heading, "", "  "))?;
 
         // A setting that a file lacks has no line to underline.
-        let is_absent_from_file = finding.is_about_absent_key() && file.document.parts().is_empty();
+        let is_absent_from_file = finding.is_about_absent_key() && file.parsed.parts().is_empty();
         let has_no_own_line = finding.rule == rule_id::GUARANTEE_LOST && finding.label.is_none();
         if (has_no_own_line || is_absent_from_file)
             && finding.related.is_empty()
@@ -332,7 +332,7 @@ mod tests {
             ..Finding::new("idempotence-silently-off", Severity::Warning, Outcome::WeakerGuarantee, FileId(0))
         };
         let file = ReportedFile {
-            document: read(Source::new("producer.properties", text.as_bytes().to_vec())).into(),
+            parsed: read(Source::new("producer.properties", text.as_bytes().to_vec())).into(),
             role: "producer",
             roles: vec![Role::Producer],
             role_because: String::new(),

@@ -255,8 +255,8 @@ impl RunVerdict<'_> {
         }
         for finding in &self.report.findings {
             if finding.evidence == EvidenceLevel::Inferred(Inference::UndeclaredBases) {
-                let document = &self.report.file(finding.file).document;
-                fragments.insert(document.source().name(), document.whole().base_names());
+                let file = &self.report.file(finding.file).parsed;
+                fragments.insert(file.source().name(), file.whole().base_names());
             }
         }
 
@@ -338,7 +338,7 @@ fn files_without_role(report: &Report) -> impl Iterator<Item = &ReportedFile> + 
     report
         .files
         .iter()
-        .filter(|file| file.role == Kind::Client.name() && file.document.source_kind(None).is_none())
+        .filter(|file| file.role == Kind::Client.name() && file.parsed.source_kind(None).is_none())
 }
 
 /// Returns a note about the files without a role. The caller prepends "the".

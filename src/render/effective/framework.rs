@@ -203,10 +203,10 @@ fn setting_rows<'a>(
         ]
     });
 
-    let filter = KeyFilter::new(client.document);
+    let filter = KeyFilter::new(client.configured);
     let ignored = client.ignored.iter().map(|Ignored { entry, because }| {
-        let key = escaped(&filter.redact_key(client.document.entry(*entry).key)).into_owned();
-        [key, "not set".into(), format!("{}: {because}", client.document.entry(*entry).describe())]
+        let key = escaped(&filter.redact_key(client.configured.entry(*entry).key)).into_owned();
+        [key, "not set".into(), format!("{}: {because}", client.configured.entry(*entry).describe())]
     });
     settings.chain(ignored).collect()
 }

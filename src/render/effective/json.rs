@@ -175,14 +175,14 @@ where
     let files = report.clients.map(|client| EffectiveFileJson {
         path: client.path().to_owned(),
         role: client.role.name(),
-        family: client.document.family().name(),
+        family: client.configured.family().name(),
         client_name: client.inner.map(|_| client.name()),
         client_of: client.inner.map(|inner| inner.of.to_owned()),
-        name: client.document.layered().and_then(|client| client.name.clone()),
-        service: client.document.identity().service.clone(),
-        id: client.document.identity().id(Some(client.role), client.inner.map(|_| client.name())),
-        profile: client.document.profile().map(str::to_owned),
-        source: client.document.source_kind(),
+        name: client.configured.layered().and_then(|client| client.name.clone()),
+        service: client.configured.identity().service.clone(),
+        id: client.configured.identity().id(Some(client.role), client.inner.map(|_| client.name())),
+        profile: client.configured.profile().map(str::to_owned),
+        source: client.configured.source_kind(),
         open: client.open_reasons().iter().map(|reason| (*reason).to_owned()).collect(),
         clients: client.runs.iter().map(|run| run_json(&client, run, report.keys)).collect(),
         not_measured: client.presumed.iter().map(|version| version.to_string()).collect(),
@@ -191,11 +191,11 @@ where
 }
 
 fn run_json(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>, keys: Option<&[KeyId]>) -> ReleaseRunJson {
-    let filter = KeyFilter::new(client.document);
+    let filter = KeyFilter::new(client.configured);
     ReleaseRunJson {
         client: run.first.to_string(),
         client_to: run.last.to_string(),
-        construction: construction_json(client.document, &run.effective),
+        construction: construction_json(client.configured, &run.effective),
         settings: run
             .settings(keys)
             .into_iter()
@@ -206,7 +206,7 @@ fn run_json(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>, keys: Option<&[KeyI
 }
 
 /// Builds the JSON for a client's start-up outcome, including the exception if it fails.
-pub(crate) fn construction_json(document: &Client, effective: &Effective<'_>) -> ConstructionJson {
+pub(crate) fn construction_json(client: &Client, effective: &Effective<'_>) -> ConstructionJson {
     let construction = effective.construction();
     let refusal = construction.refusal.as_ref();
     let thrown = refusal.filter(|refusal| !refusal.exception.is_empty());
@@ -215,9 +215,9 @@ pub(crate) fn construction_json(document: &Client, effective: &Effective<'_>) ->
         outcome: construction.verdict.name(),
         exception: thrown.map(|refusal| refusal.exception),
         wrapped: thrown.map(|refusal| refusal.wrapped),
-        key: refusal.and_then(|refusal| KeyFilter::new(document).refusal_key(effective, refusal)),
+        key: refusal.and_then(|refusal| KeyFilter::new(client).refusal_key(effective, refusal)),
         reason: refusal.map(|refusal| effective.refusal_reason(refusal)),
-        rule: refusal.and_then(|refusal| refusal_rule(refusal, effective, document)).map(|rule| rule.id),
+        rule: refusal.and_then(|refusal| refusal_rule(refusal, effective, client)).map(|rule| rule.id),
         if_resolves: if refusal.is_none() {
             bootstrap_hosts(effective).into_iter().map(str::to_owned).collect()
         } else {
@@ -233,9 +233,9 @@ fn setting_json(
     filter: &KeyFilter<'_>,
 ) -> SettingJson {
     let key = setting.definition.key.name();
-    let entry = setting.entry().map(|entry| client.document.entry(entry));
+    let entry = setting.entry().map(|entry| client.configured.entry(entry));
     // In the other families, `null` is a string like any other.
-    let shows_value = setting.value != Value::Null || client.document.family() == Family::Java;
+    let shows_value = setting.value != Value::Null || client.configured.family() == Family::Java;
     let fallback = if setting.is_unread() { effective.provisional_setting(setting) } else { None };
 
     SettingJson {
@@ -250,7 +250,7 @@ fn setting_json(
         written: entry.map(|entry| filter.redact_key(entry.raw_key())),
         may_change: effective.certainty(setting.definition.key) == Certainty::Overridable,
         fallback: fallback.and_then(redacted_value),
-        overrides: overridden_values(client.document, setting, effective.version)
+        overrides: overridden_values(client.configured, setting, effective.version)
             .into_iter()
             .map(Into::into)
             .collect(),

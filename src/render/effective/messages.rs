@@ -72,7 +72,7 @@ pub(super) fn start_sentence(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) ->
         return sentence(STARTS, caveat);
     };
 
-    let key = KeyFilter::new(client.document).refusal_key(effective, &refusal);
+    let key = KeyFilter::new(client.configured).refusal_key(effective, &refusal);
     let key = key.as_deref().map(escaped);
     let about = key.as_ref().map(|key| format!(" for {key}")).unwrap_or_default();
     let thrown = if refusal.wrapped {
@@ -80,7 +80,7 @@ pub(super) fn start_sentence(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) ->
     } else {
         refusal.error_name().into()
     };
-    let rule = refusal_rule(&refusal, effective, client.document);
+    let rule = refusal_rule(&refusal, effective, client.configured);
     let reason = effective.cause(&refusal).description();
     let more = rule.map(|rule| format!(" (ackward explain {})", rule.id));
 
@@ -137,7 +137,7 @@ pub(super) fn short_origin(
     effective: &Effective<'_>,
     setting: &Setting<'_>,
 ) -> String {
-    let directory = client.path().strip_suffix(client.document.source().file_name()).unwrap_or_default();
+    let directory = client.path().strip_suffix(client.configured.source().file_name()).unwrap_or_default();
     origin_relative_to(&escaped(directory), client, effective, setting)
 }
 
@@ -154,7 +154,7 @@ fn origin_relative_to(
     let version = effective.version;
     let place = match (setting.origin, setting.entry()) {
         (ValueOrigin::Default, _) => describe_default(setting.definition, version),
-        (_, Some(entry)) => without_directory(&client.document.entry(entry).describe(), directory),
+        (_, Some(entry)) => without_directory(&client.configured.entry(entry).describe(), directory),
         (_, None) => String::new(),
     };
     let origin = match value_reason(setting) {
@@ -165,7 +165,7 @@ fn origin_relative_to(
 
     let is_overridable = effective.certainty(setting.definition.key) == Certainty::Overridable;
     let origin = origin + if is_overridable { "; may differ at run time" } else { "" };
-    let note = setting.entry().and_then(|entry| client.document.entry(entry).setting()?.declaration_note());
+    let note = setting.entry().and_then(|entry| client.configured.entry(entry).setting()?.declaration_note());
     let origin = origin
         + &note.unwrap_or_default()
         + &placeholder_suffix(client, setting).unwrap_or_default()
@@ -188,7 +188,7 @@ fn without_directory(place: &str, directory: &str) -> String {
 /// Returns `: ${NAME}` if the value is set at run time from that placeholder. More complex placeholders are
 /// omitted, because they could contain a secret.
 fn placeholder_suffix(client: &ClientOfFile<'_>, setting: &Setting<'_>) -> Option<String> {
-    let text = client.document.text(client.document.entry(setting.entry()?).value_span);
+    let text = client.configured.text(client.configured.entry(setting.entry()?).value_span);
     let name = placeholder::body(text.trim_matches(['"', '\'', ' ']))?;
     let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-'));
     (setting.because == Some(Because::SetAtRunTime) && is_name && !setting.definition.is_secret())
@@ -232,10 +232,10 @@ fn overrides_suffix(
     version: Version,
     setting: &Setting<'_>,
 ) -> String {
-    let lower = overridden_values(client.document, setting, version).into_iter().map(|lower| {
+    let lower = overridden_values(client.configured, setting, version).into_iter().map(|lower| {
         let place = match lower.origin {
             client::LayerOrigin::File(at) => {
-                without_directory(&client.document.describe_line(at.source(), at.entry().line), directory)
+                without_directory(&client.configured.describe_line(at.source(), at.entry().line), directory)
             }
             client::LayerOrigin::Framework(_) => "framework default".into(),
         };
@@ -249,7 +249,7 @@ fn overrides_suffix(
 pub(super) fn uncertainty_note(client: &ClientOfFile<'_>) -> Option<String> {
     let reasons = client.open_reasons();
     if reasons.is_empty() {
-        let prefix = KeyFilter::new(client.document).redact_key(assumed_prefix(client)?);
+        let prefix = KeyFilter::new(client.configured).redact_key(assumed_prefix(client)?);
         return Some(format!("(assumes that the application removes the prefix {})", escaped(&prefix)));
     }
     Some(format!("(values may differ at run time: {})", escaped(&reasons.join("; "))))
@@ -258,11 +258,11 @@ pub(super) fn uncertainty_note(client: &ClientOfFile<'_>) -> Option<String> {
 /// Returns the longest key prefix that the application is assumed to strip. Applies only to plain files, for
 /// which no framework is known to strip it.
 fn assumed_prefix<'a>(client: &ClientOfFile<'a>) -> Option<&'a str> {
-    if client.inner.is_some() || !client.document.is_whole_file() {
+    if client.inner.is_some() || !client.configured.is_whole_file() {
         return None;
     }
     let run = client.runs.last()?;
-    Some(section_prefix(client.document, &run.effective)).filter(|prefix| !prefix.is_empty())
+    Some(section_prefix(client.configured, &run.effective)).filter(|prefix| !prefix.is_empty())
 }
 
 #[cfg(feature = "lsp")]

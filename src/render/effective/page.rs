@@ -110,7 +110,7 @@ impl ReleaseStrip {
 
 fn title(client: &ClientOfFile<'_>) -> String {
     client
-        .document
+        .configured
         .label()
         .map_or_else(|| client.name(), |label| format!("{} ({})", client.name(), escaped(&label)))
 }

@@ -12,14 +12,14 @@ use crate::{
 /// Identifies a client across profiles by its application or location in code, its name and its role.
 type ProfileIdentity<'a> = (&'a str, Option<Span>, Option<&'a str>, Role);
 
-fn identity(document: &Client, role: Role) -> Option<ProfileIdentity<'_>> {
-    let client = document.layered()?;
-    let source = document.source();
-    Some(match &client.application.id {
+fn identity(client: &Client, role: Role) -> Option<ProfileIdentity<'_>> {
+    let layered = client.layered()?;
+    let source = client.source();
+    Some(match &layered.application.id {
         Some(application) if !is_source_code(source.file_name()) => {
-            (application, None, client.name.as_deref(), role)
+            (application, None, layered.name.as_deref(), role)
         }
-        _ => (source.name(), client.site, client.name.as_deref(), role),
+        _ => (source.name(), layered.site, layered.name.as_deref(), role),
     })
 }
 
@@ -27,8 +27,8 @@ fn identity(document: &Client, role: Role) -> Option<ProfileIdentity<'_>> {
 #[cfg(feature = "system")]
 pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a Client, Role)) -> Vec<T> {
     let describe = |item| {
-        let (document, role) = client(item);
-        (identity(document, role), document.profile().is_some())
+        let (parsed, role) = client(item);
+        (identity(parsed, role), parsed.profile().is_some())
     };
     let described: Vec<_> = items.iter().map(describe).collect();
 
@@ -55,11 +55,11 @@ pub(super) fn is_variant_of(clients: &[ClientOfFile<'_>], base: &[ClientOfFile<'
         (run.first, run.last, keys, run.effective.construction().verdict == StartupVerdict::Refuses)
     };
     let is_variant = |(client, base): (&ClientOfFile<'_>, &ClientOfFile<'_>)| {
-        let client_identity = identity(client.document, client.role);
-        let is_in_code = is_source_code(client.document.source().file_name());
-        (is_in_code || client.document.profile() != base.document.profile())
+        let client_identity = identity(client.configured, client.role);
+        let is_in_code = is_source_code(client.configured.source().file_name());
+        (is_in_code || client.configured.profile() != base.configured.profile())
             && client_identity.is_some()
-            && client_identity == identity(base.document, base.role)
+            && client_identity == identity(base.configured, base.role)
             && client.name() == base.name()
             && client.runs.iter().map(shape).eq(base.runs.iter().map(shape))
     };
@@ -83,7 +83,7 @@ impl<'a> ComparisonBase<'_, 'a> {
     ) -> bool {
         let key = setting.definition.key;
         let place = |client: &ClientOfFile<'a>, setting: &Setting<'a>| {
-            let entry = client.document.entry(setting.entry()?);
+            let entry = client.configured.entry(setting.entry()?);
             Some((entry.source().name(), entry.line))
         };
         self.run.effective.setting(key).is_none_or(|other| {
@@ -101,8 +101,8 @@ impl<'a> ComparisonBase<'_, 'a> {
         } else {
             messages::role_name(self.client.role)
         };
-        let base = match self.client.document.profile() {
-            same if same == client.document.profile() => format!("first {role} created at this place"),
+        let base = match self.client.configured.profile() {
+            same if same == client.configured.profile() => format!("first {role} created at this place"),
             Some(name) => format!("{role} of profile {}", escaped(name)),
             None => format!("{role} without a profile"),
         };

@@ -28,7 +28,7 @@ pub struct EffectiveReport<'a, C> {
 /// several. Consecutive releases with identical results are merged, so each result is printed once.
 pub struct ClientOfFile<'a> {
     /// The document that configures the client.
-    pub document: &'a Client,
+    pub configured: &'a Client,
     /// The client's role, such as producer or consumer.
     pub role: Role,
     /// The client's name within the framework that creates it, if any.
@@ -43,12 +43,14 @@ pub struct ClientOfFile<'a> {
 
 impl ClientOfFile<'_> {
     pub(super) fn path(&self) -> &str {
-        self.document.source().name()
+        self.configured.source().name()
     }
 
     /// Returns the file's path, followed by the client's label if it has one.
     pub(super) fn title(&self) -> String {
-        self.document.title().map_or_else(|| self.path().into(), |label| format!("{} ({label})", self.path()))
+        self.configured
+            .title()
+            .map_or_else(|| self.path().into(), |label| format!("{} ({label})", self.path()))
     }
 
     /// Returns the name of a framework client, which is unique in the file, or otherwise the role name.
@@ -59,7 +61,7 @@ impl ClientOfFile<'_> {
     /// Whether both clients come from the same document and the same flow or connector.
     pub(super) fn is_sibling_of(&self, other: &Self) -> bool {
         let parent = |client: &Self| client.inner.map(|inner| inner.among);
-        std::ptr::eq(self.document, other.document) && parent(self) == parent(other)
+        std::ptr::eq(self.configured, other.configured) && parent(self) == parent(other)
     }
 
     /// Returns the reasons why the client may receive additional settings that could not be read.
@@ -69,7 +71,7 @@ impl ClientOfFile<'_> {
 
     /// Returns the line number on which an entry begins.
     pub(super) fn line(&self, entry: usize) -> usize {
-        self.document.entry(entry).line
+        self.configured.entry(entry).line
     }
 }
 
@@ -207,13 +209,13 @@ pub(super) fn value_reason(setting: &Setting<'_>) -> Option<&'static str> {
 pub(super) fn refusal_rule(
     refusal: &Refusal,
     effective: &Effective<'_>,
-    document: &Client,
+    client: &Client,
 ) -> Option<&'static Rule> {
     if refusal.reason == Reason::FrameworkValueRefused
-        && let Some(client) = document.layered()
-        && let Some(problem) = fatal_problem(client, effective.version)
+        && let Some(layered) = client.layered()
+        && let Some(problem) = fatal_problem(layered, effective.version)
     {
         return rule(problem.rule);
     }
-    rule_for_refusal(refusal, effective, document)
+    rule_for_refusal(refusal, effective, client)
 }

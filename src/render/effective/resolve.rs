@@ -21,10 +21,10 @@ impl<'a> ClientOfFile<'a> {
         for version in releases.iter() {
             for ResolvedClient { inner, ignored, effective, .. } in config.resolve(version) {
                 let index = clients.iter().position(|client| client.inner == inner).unwrap_or_else(|| {
-                    let document = config.document;
+                    let configured = config.client;
                     let role = effective.role;
                     clients.push(Self {
-                        document,
+                        configured,
                         role,
                         inner,
                         runs: Vec::new(),

@@ -150,7 +150,7 @@ impl<'a> Block<'a> {
     ) -> Vec<String> {
         let rows = |clients: &[&ClientUpgrade<'_>]| -> Vec<String> {
             let row = |in_file: &[&ClientUpgrade<'_>]| {
-                let file = path(in_file[0].given.document.source().name());
+                let file = path(in_file[0].given.configured.source().name());
                 if self.is_whole_file {
                     file
                 } else {
@@ -207,8 +207,8 @@ impl<'a> Block<'a> {
 fn count_clients(clients: &[&ClientUpgrade<'_>]) -> usize {
     let mut ids = BTreeSet::new();
     let is_new = |client: &&&ClientUpgrade<'_>| {
-        let ClientRef { document, role, inner, .. } = client.given;
-        let id = document.identity().id(Some(role), inner.map(|inner| inner.qualified_name()));
+        let ClientRef { configured, role, inner, .. } = client.given;
+        let id = configured.identity().id(Some(role), inner.map(|inner| inner.qualified_name()));
         id.is_empty() || ids.insert(id)
     };
     clients.iter().filter(is_new).count()
@@ -229,7 +229,7 @@ fn client_names(clients: &[&ClientUpgrade<'_>], report: &UpgradeReport<'_>) -> S
             || format!("{article} {}", role_name(reference.role)),
             |inner| inner.qualified_name(),
         );
-        reference.document.title().map_or_else(|| name.clone(), |label| format!("{name} ({label})"))
+        reference.configured.title().map_or_else(|| name.clone(), |label| format!("{name} ({label})"))
     };
     join_and(&clients.iter().map(name).collect::<Vec<_>>())
 }

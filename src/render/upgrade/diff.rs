@@ -77,7 +77,7 @@ fn heading(client: &ClientDiff<'_>) -> String {
 
 fn side_labels(client: &ClientDiff<'_>) -> [String; 2] {
     [0, 1].map(|side| {
-        let document = client.given[side].document;
+        let document = client.given[side].configured;
         let label = document.title().map(|label| format!(" ({label})")).unwrap_or_default();
         format!("{}{label} on {}", document.source().name(), client.on[side])
     })
@@ -89,7 +89,7 @@ fn difference_rows(client: &ClientDiff<'_>) -> Vec<[String; 3]> {
     let mut rows = Vec::new();
 
     let starts = [0, 1].map(|side| {
-        let document = client.given[side].document;
+        let document = client.given[side].configured;
         ends[side].as_ref().map_or_else(|| "no such client".to_owned(), |end| start_status(document, end))
     });
     if starts[0] != starts[1] {
@@ -145,13 +145,13 @@ fn unknown_keys([left, right]: [&Effective<'_>; 2]) -> Vec<KeyId> {
     differing.map(|setting| setting.definition.key).collect()
 }
 
-fn start_status(document: &Client, effective: &Effective<'_>) -> String {
+fn start_status(client: &Client, effective: &Effective<'_>) -> String {
     let construction = effective.construction();
     let Some(refusal) = construction.refusal else { return "yes".into() };
     if effective.may_fail_only_on_unread_settings() {
         return "?".into();
     }
-    let key = KeyFilter::new(document).refusal_key(effective, &refusal);
+    let key = KeyFilter::new(client).refusal_key(effective, &refusal);
     let key = key.map_or_else(String::new, |key| format!(" ({})", escaped(&key)));
     format!("{}: {}{key}", construction.verdict.name(), effective.refusal_reason(&refusal))
 }

@@ -60,7 +60,8 @@ pub(super) fn describe_finding(
     finding: &Finding,
     clean: &impl Fn(&str) -> String,
 ) -> Vec<String> {
-    let line = finding.span.map_or_else(String::new, |span| format!(" ({})", client.document.describe(span)));
+    let line =
+        finding.span.map_or_else(String::new, |span| format!(" ({})", client.configured.describe(span)));
     let message = clean(&finding.message.to_string()) + &line;
     std::iter::once(message).chain(finding.help().as_deref().map(clean)).collect()
 }
@@ -109,7 +110,7 @@ fn is_already_reported(client: &ClientUpgrade<'_>, finding: &Finding, other_find
         return true;
     }
 
-    let line = |span: Span| client.given.document.describe(span);
+    let line = |span: Span| client.given.configured.describe(span);
     let has_key_change = |span| {
         client.changes.keys.iter().any(|change| client.given.format_location(change.entry) == line(span))
     };

@@ -114,7 +114,7 @@ fn query_lines<'a>(client: &'a ClientUpgrade<'_>) -> impl Iterator<Item = Upgrad
         UpgradeLine { kind: "wanted".into(), details: details.into_iter().chain(gaps).collect(), since: None }
     });
 
-    let is_open = client.given.document.layered().is_some_and(crate::input::client::LayeredClient::is_open);
+    let is_open = client.given.configured.layered().is_some_and(crate::input::client::LayeredClient::is_open);
     let details = if is_open { "settings that were read; the others are unknown" } else { "file unchanged" };
     let still = client.still_starts.map(|releases| {
         let details = releases.newest().map_or_else(
@@ -146,13 +146,13 @@ fn start_line(
     let construction = after.construction();
     let refusal = construction.refusal.as_ref();
     let finding = refusal_finding.filter(|finding| {
-        refusal.is_some_and(|refusal| reports_failure(finding, refusal, after, client.document))
+        refusal.is_some_and(|refusal| reports_failure(finding, refusal, after, client.configured))
     });
 
     let details = match (finding, refusal) {
         (Some(finding), _) => describe_finding(client, finding, clean),
         (None, Some(refusal)) => {
-            let rule = rule_for_refusal(refusal, after, client.document);
+            let rule = rule_for_refusal(refusal, after, client.configured);
             let more = rule.map(|rule| format!("ackward explain {}", rule.id));
             let details = describe_start_failure(client, after, refusal, construction.verdict, clean);
             std::iter::once(details).chain(more).collect()
@@ -365,7 +365,7 @@ fn key_lines<'c>(
     // The start-up failure already reports this key.
     let is_covered = move |change: &KeyChange| change.fate == KeyStatus::New && Some(change.entry) == refused;
     changes.keys.iter().filter(move |change| !change.is_idle && !is_covered(change)).map(move |change| {
-        let entry = client.document.entry(change.entry);
+        let entry = client.configured.entry(change.entry);
         let kind = match change.fate {
             KeyStatus::Removed => "removed",
             KeyStatus::Renamed => "renamed",
@@ -381,8 +381,8 @@ fn key_lines<'c>(
 
 /// Returns a line listing the settings that `--adopt` would remove.
 pub(super) fn removable_settings_line(client: &ClientUpgrade<'_>) -> Option<UpgradeLine> {
-    let filter = KeyFilter::new(client.given.document);
-    let entries = client.adopt.iter().map(|entry| client.given.document.entry(*entry));
+    let filter = KeyFilter::new(client.given.configured);
+    let entries = client.adopt.iter().map(|entry| client.given.configured.entry(*entry));
     let entries: Vec<String> = entries
         .map(|entry| format!("{} ({})", filter.redact_key(entry.raw_key()), entry.describe()))
         .collect();

@@ -42,9 +42,9 @@ impl PinGroup {
     }
 
     fn of(report: &UpgradeReport<'_>, clients: &[ClientUpgrade<'_>]) -> Self {
-        let document = &report.files.file(clients[0].file).document;
-        let now = ParsedFile::clone(document);
-        let PinnedFile { added, by_hand, .. } = PinnedFile::of(now, clients, document);
+        let file = &report.files.file(clients[0].file).parsed;
+        let now = ParsedFile::clone(file);
+        let PinnedFile { added, by_hand, .. } = PinnedFile::of(now, clients, file);
 
         let mut unpinnable: Vec<[String; 2]> = Vec::new();
         for (what, reason) in clients.iter().flat_map(unpinnable_changes) {
@@ -55,8 +55,8 @@ impl PinGroup {
         }
 
         Self {
-            files: vec![document.source().name().to_owned()],
-            syntax: document.syntax(),
+            files: vec![file.source().name().to_owned()],
+            syntax: file.syntax(),
             added,
             by_hand,
             unpinnable,

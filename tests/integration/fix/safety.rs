@@ -38,7 +38,7 @@ fn a_fix_with_a_side_effect_is_not_applied() {
     ] {
         let mut report = lint(name, text, "3.9.1").unwrap();
         report.findings[0].fix.as_mut().unwrap().edits[0].text = replacement.into();
-        let document = Arc::clone(&report.files[ackward::finding::FileId(0)].document);
+        let document = Arc::clone(&report.files[ackward::finding::FileId(0)].parsed);
         let settled = fix_until_stable(&document, &report.findings, FixLevel::All, |_| Vec::new());
         assert_eq!(settled.applied.len(), applied, "{name}: {replacement}");
     }

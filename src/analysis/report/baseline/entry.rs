@@ -150,15 +150,15 @@ impl BaselineRoot {
     /// read.
     fn undecided_files<'a>(&self, report: &'a Report) -> HashSet<&'a str> {
         let is_broken = |file: &&ReportedFile| {
-            file.document.document().has_parse_error()
-                || file.document.gaps().iter().any(|gap| gap.is_syntax_error)
+            file.parsed.document().has_parse_error()
+                || file.parsed.gaps().iter().any(|gap| gap.is_syntax_error)
                 || self.with_unread_build.contains(file.source().name())
         };
         let broken: HashSet<_> =
             report.files.iter().filter(is_broken).map(|file| file.source().name()).collect();
 
         let mut undecided = broken.clone();
-        for client in report.files.iter().flat_map(|file| file.document.parts()).filter_map(Client::layered) {
+        for client in report.files.iter().flat_map(|file| file.parsed.parts()).filter_map(Client::layered) {
             if client.sources().any(|source| broken.contains(source.name())) {
                 undecided.extend(client.sources().map(Source::name));
             }

@@ -60,14 +60,14 @@ pub(super) fn match_findings(
         let mut files =
             std::iter::once(finding.file).chain(finding.related.iter().map(|related| related.file));
         *is_covered = files.any(|file| {
-            let document = &report.file(file).document;
-            let path = &base.relative_path(document.source().name());
+            let parsed = &report.file(file).parsed;
+            let path = &base.relative_path(parsed.source().name());
             let lookups = current_and_former_ids(finding)
                 .flat_map(|id| names().map(move |key| [path.as_str(), id, key]));
             lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().any(|index| {
                 let (entry, count) = &mut rest[*index];
                 covers_reach(entry)
-                    && is_unchanged(entry, current, finding, (file, document))
+                    && is_unchanged(entry, current, finding, (file, parsed))
                     && try_decrement(count)
             })
         });
@@ -146,7 +146,7 @@ fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) 
     let Some(span) = finding.span else { return false };
 
     // The line may have come from a profile that is gone.
-    let clients = report.file(finding.file).document.parts().iter().filter_map(Client::layered);
+    let clients = report.file(finding.file).parsed.parts().iter().filter_map(Client::layered);
     let mentioned_profiles: HashSet<_> =
         clients.flat_map(|client| client.application.profiles.mentioned()).map(String::as_str).collect();
     if !stored.reach.profiles().all(|profile| mentioned_profiles.contains(profile)) {
@@ -155,10 +155,10 @@ fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) 
 
     let related = finding.related.iter().map(|related| (related.file, related.span));
     related.chain([(finding.file, span)]).all(|(file, span)| {
-        let document = &report.file(file).document;
-        let is_literal = document.document().entry_at(span.start).is_some()
-            && !document.source().text(span).contains("${");
-        is_literal && !stored.reach.profiles().any(|profile| may_belong_to(profile, document.source()))
+        let parsed = &report.file(file).parsed;
+        let is_literal =
+            parsed.document().entry_at(span.start).is_some() && !parsed.source().text(span).contains("${");
+        is_literal && !stored.reach.profiles().any(|profile| may_belong_to(profile, parsed.source()))
     })
 }
 
@@ -175,13 +175,13 @@ fn is_unchanged(
     stored: &Known,
     current: &Known,
     finding: &Finding,
-    (file, document): (FileId, &ParsedFile),
+    (file, parsed): (FileId, &ParsedFile),
 ) -> bool {
     let is_primary = file == finding.file;
     let primary_span = if is_primary { finding.span } else { None };
     let related = finding.related.iter().filter(|related| related.file == file);
     let spans = primary_span.into_iter().chain(related.map(|related| related.span));
-    let marked: Vec<Entry<'_>> = spans.filter_map(|span| document.document().entry_at(span.start)).collect();
+    let marked: Vec<Entry<'_>> = spans.filter_map(|span| parsed.document().entry_at(span.start)).collect();
 
     stored.keys.iter().all(|(key, value)| {
         if is_primary && current.keys.get(key) == Some(value) {
@@ -191,7 +191,7 @@ fn is_unchanged(
         let mut entries: Vec<Entry<'_>> =
             marked.iter().copied().filter(|entry| entry.raw_key() == key).collect();
         if entries.is_empty() {
-            entries.extend(document.document().last_by_raw_key(key));
+            entries.extend(parsed.document().last_by_raw_key(key));
         }
         match value {
             Some(value) => entries.iter().any(|entry| matches_stored_value(value, key, entry.marked_value())),

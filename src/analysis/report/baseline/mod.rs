@@ -158,9 +158,7 @@ impl Baseline {
 
             // An entry does not name its requirement, which may be that of a run with another `--require`.
             matching::lookup_keys(entry).any(|key| keys.contains(key))
-                || files
-                    .get(&entry.path)
-                    .is_some_and(|file| entry.has_key_missing_from(file.document.whole()))
+                || files.get(&entry.path).is_some_and(|file| entry.has_key_missing_from(file.parsed.whole()))
         };
 
         let mut stale = self.compare(report, base, |_| true).stale;
@@ -346,11 +344,11 @@ fn covered_by(kept: &BTreeMap<Known, usize>, report: &Report, base: &BaselineRoo
 
 /// Whether an earlier line of a finding's file sets the same key as the finding's line.
 fn repeats_earlier_key(finding: &Finding, report: &Report) -> bool {
-    let document = &report.file(finding.file).document;
-    let Some(entry) = finding.span.and_then(|span| document.document().entry_at(span.start)) else {
+    let file = &report.file(finding.file).parsed;
+    let Some(entry) = finding.span.and_then(|span| file.document().entry_at(span.start)) else {
         return false;
     };
-    document.document().entries().any(|other| other.line < entry.line && other.raw_key() == entry.raw_key())
+    file.document().entries().any(|other| other.line < entry.line && other.raw_key() == entry.raw_key())
 }
 
 #[cfg(test)]
@@ -371,14 +369,14 @@ mod tests {
     fn report(files: &[(&str, &str)]) -> Report {
         let mut report = Report::default();
         for (index, (name, text)) in files.iter().enumerate() {
-            let document = reader::read(Source::new(*name, text.as_bytes().to_vec()));
-            for entry in document.document().entries() {
+            let file = reader::read(Source::new(*name, text.as_bytes().to_vec()));
+            for entry in file.document().entries() {
                 if entry.marked_value().contains('1') || entry.marked_value().contains("hunter2") {
                     report.findings.push(finding(index, entry.key, entry.span()));
                 }
             }
             report.files.push(ReportedFile {
-                document: document.into(),
+                parsed: file.into(),
                 role: "producer",
                 roles: vec![Role::Producer],
                 role_because: String::new(),

@@ -14,8 +14,8 @@ use crate::{
 impl Redaction {
     /// Sets the visibility of a source file's bytes from its syntax tree. Returns `None` if this build has no
     /// grammar for the file.
-    pub(super) fn reveal_code(&mut self, document: &ParsedFile) -> Option<()> {
-        let source = document.source();
+    pub(super) fn reveal_code(&mut self, file: &ParsedFile) -> Option<()> {
+        let source = file.source();
         let Literals { fragments, comments, errors } = Literals::of(source)?;
 
         self.visibility.fill(Visibility::Code);
@@ -24,7 +24,7 @@ impl Redaction {
         }
 
         names::reveal_names(source, false, |span| self.reveal(span));
-        for entry in all_entries(document) {
+        for entry in all_entries(file) {
             // Text inside a value stays hidden even if it looks like a name.
             for (_, part) in overlapping_fragments(&fragments, entry.value_span) {
                 self.set_visibility(part, Visibility::Hidden);
@@ -42,7 +42,7 @@ impl Redaction {
             }
         }
 
-        for entry in all_entries(document) {
+        for entry in all_entries(file) {
             if has_setting_name(entry) {
                 self.reveal_literals(&fragments, entry.key_span, entry.key);
             }

@@ -54,36 +54,36 @@ enum Visibility {
 }
 
 impl Redaction {
-    pub(crate) fn of(document: &ParsedFile) -> Self {
-        Self::with_public_spans(document, &[])
+    pub(crate) fn of(file: &ParsedFile) -> Self {
+        Self::with_public_spans(file, &[])
     }
 
-    fn with_public_spans(document: &ParsedFile, public: &[Span]) -> Self {
-        let source = document.source();
+    fn with_public_spans(file: &ParsedFile, public: &[Span]) -> Self {
+        let source = file.source();
         let mut redaction = Self {
             source: source.clone(),
-            secrets: Secrets::of(document),
+            secrets: Secrets::of(file),
             is_code: is_source_code(source.file_name()),
             visibility: vec![Visibility::Hidden; source.bytes().len()],
         };
         #[cfg(feature = "tree-sitter")]
-        if redaction.reveal_code(document).is_some() {
+        if redaction.reveal_code(file).is_some() {
             return redaction;
         }
 
         names::reveal_names(source, !redaction.is_code, |span| redaction.reveal(span));
         // Text inside a value stays hidden even if it looks like a name.
-        for entry in all_entries(document) {
+        for entry in all_entries(file) {
             redaction.set_visibility(entry.value_span, Visibility::Hidden);
         }
         if source.file_name().to_ascii_lowercase().ends_with(".sql") {
-            redaction.reveal_statement_starts(document);
+            redaction.reveal_statement_starts(file);
         }
 
         for span in public {
             redaction.reveal(*span);
         }
-        redaction.reveal_settings(document);
+        redaction.reveal_settings(file);
         redaction
     }
 
@@ -133,9 +133,9 @@ impl Redaction {
 
     /// Marks the SQL text before the first key on each line as visible, unless it contains a quote or the end
     /// of a block comment.
-    fn reveal_statement_starts(&mut self, document: &ParsedFile) {
+    fn reveal_statement_starts(&mut self, file: &ParsedFile) {
         let mut previous_last_line = 0;
-        for entry in document.whole().entries() {
+        for entry in file.whole().entries() {
             let is_first_on_line = entry.line > previous_last_line;
             previous_last_line = entry.last_line;
             if !is_first_on_line {
@@ -151,9 +151,9 @@ impl Redaction {
         }
     }
 
-    fn reveal_settings(&mut self, document: &ParsedFile) {
+    fn reveal_settings(&mut self, file: &ParsedFile) {
         let mut referenced = HashSet::new();
-        for entry in all_entries(document) {
+        for entry in all_entries(file) {
             if has_setting_name(entry) {
                 self.reveal(entry.key_span);
             }
@@ -167,7 +167,7 @@ impl Redaction {
         }
 
         // A value that a public setting refers to with a placeholder may be shown too.
-        for entry in document.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
+        for entry in file.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
             self.reveal(entry.value_span);
         }
     }
@@ -226,7 +226,7 @@ impl<'a> Redactions<'a> {
         }
         self.cache.entry(id).or_insert_with(|| {
             let file = self.report.file(id);
-            let mut redaction = Redaction::with_public_spans(&file.document, &file.public_spans);
+            let mut redaction = Redaction::with_public_spans(&file.parsed, &file.public_spans);
             for span in self.related.get(&id).into_iter().flatten() {
                 redaction.reveal_delivery_value(*span);
             }

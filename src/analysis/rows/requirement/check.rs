@@ -35,7 +35,7 @@ pub(crate) fn check_requirements(
         let part_requirements = &by_part[part.index];
         let mut findings = Vec::new();
         for requirement in &part_requirements.requirements {
-            if requirement.covers(part.input.document) {
+            if requirement.covers(part.input.client) {
                 check_part(&part, requirement, part_requirements, &mut findings, evaluation);
             }
         }
@@ -87,13 +87,13 @@ fn check_part(
     evaluation: &mut Evaluation,
 ) {
     let file = part.input.id;
-    let document = part.input.document;
+    let configured = part.input.client;
     let is_undecidable = |condition: &RequiredCondition<'_>| {
         part.has_unknown_role() && matches!(condition, RequiredCondition::Guarantee(_))
     };
 
     if !part_requirements.is_mention && requirement.conditions().any(|condition| is_undecidable(&condition)) {
-        let first = document.entries().next().map(|entry| entry.span());
+        let first = configured.entries().next().map(|entry| entry.span());
         let finding = requirement.unverified_finding(
             file,
             &Gap { span: first, ..Gap::new(GapKind::ROLE, "unknown roles", UNKNOWN_ROLE) },

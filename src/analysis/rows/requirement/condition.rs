@@ -119,7 +119,7 @@ impl RequiredCondition<'_> {
             }
             // A sink runs its transactions itself.
             Self::Guarantee(DeliveryGuarantee::Transactional)
-                if Host::of(client.document) == Some(Host::Flink) =>
+                if Host::of(client.configured) == Some(Host::Flink) =>
             {
                 None
             }

@@ -95,38 +95,38 @@ impl Requirement {
     }
 
     /// Whether a client belongs to one of the requirement's services, and is in force under one of its profiles.
-    pub(super) fn covers(&self, document: &Client) -> bool {
-        let label = document.profile();
-        let is_active = |name: &String| match document.layered() {
+    pub(super) fn covers(&self, configured: &Client) -> bool {
+        let label = configured.profile();
+        let is_active = |name: &String| match configured.layered() {
             Some(LayeredClient { declared: Some(declared), .. }) => declared.is_selected_by(name),
             Some(client) => {
                 client.application.profiles.include(name, label, client.deployment.workload.is_some())
             }
             None => label.is_none_or(|names| names.split(',').any(|profile| profile == name)),
         };
-        self.covers_service(document.identity().service_name())
+        self.covers_service(configured.identity().service_name())
             && (self.profiles.is_empty()
                 || self
                     .profiles
                     .iter()
-                    .any(|name| selects_rendered(name, document).unwrap_or_else(|| is_active(name))))
+                    .any(|name| selects_rendered(name, configured).unwrap_or_else(|| is_active(name))))
     }
 
     /// Whether a client may also run under profiles that the requirement does not name.
-    fn excludes_profiles_of(&self, document: &Client) -> bool {
+    fn excludes_profiles_of(&self, configured: &Client) -> bool {
         !self.editable_profiles.is_empty()
-            && document.layered().is_some_and(|client| {
+            && configured.layered().is_some_and(|client| {
                 !client.application.profiles.known.is_empty()
                     || client.sources().any(|source| is_application_file(source.file_name()))
             })
     }
 
     /// Whether an edit affects only profiles that this requirement's fixes may change.
-    pub(super) fn allows_edit(&self, edit: &Edit, document: &Client) -> bool {
-        if !self.excludes_profiles_of(document) {
+    pub(super) fn allows_edit(&self, edit: &Edit, client: &Client) -> bool {
+        if !self.excludes_profiles_of(client) {
             return true;
         }
-        let edited = policy::edited_profiles(edit, document);
+        let edited = policy::edited_profiles(edit, client);
         !edited.is_empty() && edited.iter().all(|profile| self.editable_profiles.contains(profile))
     }
 
@@ -134,12 +134,12 @@ impl Requirement {
     /// `after`.
     pub(crate) fn newly_met_conditions(
         &self,
-        document: &Client,
+        client: &Client,
         before: &Effective<'_>,
         after: &Effective<'_>,
     ) -> Vec<String> {
         self.conditions()
-            .filter(|condition| self.covers(document) && condition.applies_to(after.role))
+            .filter(|condition| self.covers(client) && condition.applies_to(after.role))
             .filter(|condition| {
                 condition.is_met_by(before) == Some(false) && condition.is_met_by(after) == Some(true)
             })
@@ -191,12 +191,12 @@ impl Requirement {
 
 /// Whether `name`, an entry of `profiles`, selects a rendered client. Returns `None` if the client's environment does
 /// not decide this.
-fn selects_rendered(name: &String, document: &Client) -> Option<bool> {
-    let has_profile = document.layered().is_some_and(|client| {
-        client.application.profiles.active.contains(name)
-            && !client.application.profiles.unmentioned.contains(name)
+fn selects_rendered(name: &String, client: &Client) -> Option<bool> {
+    let has_profile = client.layered().is_some_and(|layered| {
+        layered.application.profiles.active.contains(name)
+            && !layered.application.profiles.unmentioned.contains(name)
     });
-    document
+    client
         .identity()
         .rendered
         .as_ref()?

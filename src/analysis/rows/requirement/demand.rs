@@ -253,7 +253,7 @@ impl DemandCheck<'_> {
             details.corrections.extend(condition.correction(config, client));
         }
 
-        let entry = entry.map(|entry| part.input.document.entry(entry));
+        let entry = entry.map(|entry| part.input.client.entry(entry));
         let broken_rule =
             if holds.is_some() { FileRule::RequirementNotMet } else { FileRule::RequirementNotProved };
         let finding = Finding {

@@ -13,7 +13,8 @@ use crate::{
 /// Returns the variant of the message whose help removes the finding. If no edit can, that is the one that advises a
 /// review and an exception.
 pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Variant {
-    if client.effective.construction().verdict == StartupVerdict::Refuses || client.document.has_parse_error()
+    if client.effective.construction().verdict == StartupVerdict::Refuses
+        || client.configured.has_parse_error()
     {
         return Variant::Start;
     }
@@ -27,13 +28,13 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
     }
     // The worker decides whether a connector has a transactional id.
     if key == key::TRANSACTIONAL_ID
-        && client.document.last("connector.class").is_some()
+        && client.configured.last("connector.class").is_some()
         && effective.is_set_by_framework(key)
     {
         return Variant::Missing;
     }
 
-    let Some(layered) = client.document.layered() else { return Variant::Unknown };
+    let Some(layered) = client.configured.layered() else { return Variant::Unknown };
     let last_open = layered.layers.iter().rposition(|layer| {
         client.is_limited_by(layer)
             && (layer.is_open_for(key.name())
@@ -54,7 +55,7 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
 
     if layer.open.as_ref().is_some_and(|open| open.needs_rendering) {
         Variant::Unrendered
-    } else if is_custom_map || client.document.family().is_go() {
+    } else if is_custom_map || client.configured.family().is_go() {
         Variant::Missing
     } else if is_in_code && layer.opened_at.is_some() && layer.open_keys.is_none() {
         Variant::Code

@@ -61,7 +61,7 @@ pub(super) fn explicit_setting(
 
     let mut remedies = condition.remedies(&client.effective).into_iter();
     let Some((_, value)) = remedies
-        .find(|(remedy_key, _)| *remedy_key == key.java_or_self() && !client.document.family().is_go())
+        .find(|(remedy_key, _)| *remedy_key == key.java_or_self() && !client.configured.family().is_go())
     else {
         return format!("{name} explicitly");
     };
@@ -78,7 +78,7 @@ pub(super) fn explicit_setting(
     }
 
     let assignment = |name: &str, value: &str| {
-        required_edit::assignment(client.document, None, &format!("{prefix}{name}"), value)
+        required_edit::assignment(client.configured, None, &format!("{prefix}{name}"), value)
     };
     // Explicit idempotence stops a producer from starting if the unread settings have a lower `acks`.
     if key == key::ENABLE_IDEMPOTENCE && client.effective.certainty(key::ACKS) == Certainty::Overridable {
@@ -112,17 +112,20 @@ pub(super) fn find_remedy(
         return Some(remedy);
     }
 
-    let document = client.document;
+    let configured = client.configured;
     let name = format!("{}{}", ClientType::Consumer.prefix(), key::ISOLATION_LEVEL.name());
     let entry = config.settings.last_setting(&name).map(|(_, entry)| entry);
-    let text =
-        format!("{} and {}", required_edit::assignment(document, entry, &name, READ_COMMITTED), remedy.text);
+    let text = format!(
+        "{} and {}",
+        required_edit::assignment(configured, entry, &name, READ_COMMITTED),
+        remedy.text
+    );
 
     let added =
-        || document.with_entry(client.entry(key::ISOLATION_LEVEL), NewEntry::new(&name, READ_COMMITTED));
+        || configured.with_entry(client.entry(key::ISOLATION_LEVEL), NewEntry::new(&name, READ_COMMITTED));
     let change = entry.map_or_else(added, |entry| entry.with_value(READ_COMMITTED));
     let edit =
-        change.map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, document));
+        change.map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, configured));
     // Half of the fix would end the finding, and leave the aborted records in the tables.
     match edit {
         Some(edit) if !remedy.edits.is_empty() => {
@@ -156,14 +159,14 @@ fn remedy_for_client(
     file: FileId,
 ) -> Option<Remedy> {
     let effective = &client.effective;
-    let document = client.document;
+    let configured = client.configured;
     let family = effective.version.family();
 
     match condition {
         RequiredCondition::Processing(allowed) => {
             let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
             let line = required_edit::assignment(
-                document,
+                configured,
                 entry,
                 PROCESSING_GUARANTEE,
                 &allowed.nearest_value(None)?,
@@ -193,12 +196,12 @@ fn try_candidate_settings(
     file: FileId,
 ) -> Option<Remedy> {
     let effective = &client.effective;
-    let document = client.document;
+    let configured = client.configured;
     let prefix = prefix_for_new_keys(config, client);
     let candidates = condition.remedies(effective).into_iter().filter_map(|(key, value)| {
         let setting = effective.setting(key)?;
         let entry = match setting.by {
-            Some(SetBy::Entry(entry)) => Some(document.entry(entry)),
+            Some(SetBy::Entry(entry)) => Some(configured.entry(entry)),
             // The framework may overwrite a new value.
             Some(SetBy::Framework { because, .. }) if !matches!(because, Because::Default(_)) => return None,
             _ => None,
@@ -226,41 +229,41 @@ fn try_candidate_settings(
         let (texts, lines): (Vec<_>, Vec<_>) = candidates
             .take(2)
             .map(|(_, entry, name, value)| {
-                (required_edit::assignment(document, entry, &name, &value), (name, value))
+                (required_edit::assignment(configured, entry, &name, &value), (name, value))
             })
             .unzip();
         return (lines.len() == 2 && meets(&lines)).then(|| Remedy::without_edits(texts.join(" and ")));
     };
 
-    let added = || document.with_entry(None, NewEntry::new(&name, &value));
-    let line = required_edit::assignment(document, entry, &name, &value);
+    let added = || configured.with_entry(None, NewEntry::new(&name, &value));
+    let line = required_edit::assignment(configured, entry, &name, &value);
     let change = if effective.is_set_by_framework(key) {
         None
     } else {
         entry.map_or_else(added, |entry| entry.with_value(&value))
     };
-    let is_in_container = document.layered().is_some_and(|client| client.deployment.workload.is_some());
+    let is_in_container = configured.layered().is_some_and(|client| client.deployment.workload.is_some());
     let Some(change) = change else {
         let variable = entry
             .and_then(|entry| entry.setting()?.location()?.via.as_ref())
-            .filter(|via| via.source.name() == document.source().name() && is_in_container);
+            .filter(|via| via.source.name() == configured.source().name() && is_in_container);
         let line = variable
             .map_or(line, |via| format!("the variable at {}:{} to {value}", via.source.name(), via.line()));
         return Some(Remedy::without_edits(line));
     };
 
     let edit = Edit::of(file, change);
-    if requirement.allows_edit(&edit, document) {
+    if requirement.allows_edit(&edit, configured) {
         return Some(Remedy { text: line, edits: vec![edit] });
     }
     // A container's variable has no profile.
-    if is_in_container && document.locate(edit.span).0.name() == document.source().name() {
+    if is_in_container && configured.locate(edit.span).0.name() == configured.source().name() {
         return Some(Remedy::without_edits(line));
     }
 
     // The edit would affect other profiles too, so try a new line instead.
     let edit =
-        added().map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, document));
+        added().map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, configured));
     let profiles = join_or(&requirement.editable_profiles);
     Some(Remedy {
         text: format!("{line} under profile {}", profiles.escape_debug()),

@@ -16,16 +16,16 @@ pub(super) fn transactional_setting(
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
 ) -> Option<String> {
-    let document = client.document;
+    let configured = client.configured;
     let version = client.effective.version;
-    if Host::of(document) == Some(Host::Flink) {
+    if Host::of(configured) == Some(Host::Flink) {
         return Some(FLINK_SINK.into());
     }
     if config.role == Role::Streams {
         let mode = if version < release!("3.0.0") { "exactly_once" } else { "exactly_once_v2" };
         let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
         return becomes_transactional(config, client, PROCESSING_GUARANTEE, mode)
-            .then(|| required_edit::assignment(document, entry, PROCESSING_GUARANTEE, mode));
+            .then(|| required_edit::assignment(configured, entry, PROCESSING_GUARANTEE, mode));
     }
     // Connect chooses the ids of its tasks, and a Go client needs more than one field.
     if client.inner.is_some() || version.family().is_go() {
@@ -35,18 +35,18 @@ pub(super) fn transactional_setting(
     let name = key::TRANSACTIONAL_ID.counterpart(version.family())?.name();
     // Quarkus replaces its connector's default for `acks` once a channel has an id.
     let follows_id =
-        Host::of(document) == Some(Host::Quarkus) && client.effective.is_set_by_framework(key::ACKS);
+        Host::of(configured) == Some(Host::Quarkus) && client.effective.is_set_by_framework(key::ACKS);
     if !follows_id && !becomes_transactional(config, client, name, "id") {
         return None;
     }
-    Some(match document.layered() {
+    Some(match configured.layered() {
         Some(own) if own.application.is_binding => {
             "spring.cloud.stream.kafka.binder.transaction.transaction-id-prefix".into()
         }
-        Some(own) if own.code.call.is_none() && Host::of(document) == Some(Host::Spring) => {
+        Some(own) if own.code.call.is_none() && Host::of(configured) == Some(Host::Spring) => {
             "spring.kafka.producer.transaction-id-prefix".into()
         }
-        _ => document.name_of(&format!("{}{name}", config.prefix(None, &[version]))),
+        _ => configured.name_of(&format!("{}{name}", config.prefix(None, &[version]))),
     })
 }
 

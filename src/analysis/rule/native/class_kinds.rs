@@ -30,7 +30,7 @@ pub(super) fn check_class_kinds(cx: &ClientContext<'_>) -> impl Iterator<Item = 
     let is_shared = cx.own.file.role == Role::Shared;
     let slots = slots.into_iter().filter(move |(key, _)| !is_shared || *key != key::INTERCEPTOR_CLASSES);
 
-    let misnamed = cx.own.file.document.layered().map_or(&[][..], |client| &client.code.misnamed_classes);
+    let misnamed = cx.own.file.client.layered().map_or(&[][..], |client| &client.code.misnamed_classes);
     slots.filter_map(move |(key, (expected, description))| {
         let classes = match client.value(key)? {
             Value::Text(class) => vec![java_trim(class)],

@@ -23,7 +23,7 @@ use crate::{
 pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
     let file = cx.file;
     // A template contains every branch of a condition, but only one remains.
-    if has_template_directive(file.document) {
+    if has_template_directive(file.client) {
         return;
     }
     let is_read = |entry: &ClientEntry<'_>| {
@@ -39,14 +39,12 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
     let mut seen = HashMap::with_capacity(file.keys.len());
     // A framework may copy one line to a client several times.
     let mut lines = HashSet::with_capacity(file.keys.len());
-    for entry in file
-        .document
-        .entries()
-        .filter(|entry| is_read(entry) && lines.insert((entry.raw_key(), entry.span())))
+    for entry in
+        file.client.entries().filter(|entry| is_read(entry) && lines.insert((entry.raw_key(), entry.span())))
     {
         let Some(earlier) = seen.insert(entry.raw_key(), entry) else { continue };
         let is_repeat = entry.trimmed_marked_value() == earlier.trimmed_marked_value();
-        let is_name = file.role == Role::Connector && are_outer_and_inner_name(file.document, earlier, entry);
+        let is_name = file.role == Role::Connector && are_outer_and_inner_name(file.client, earlier, entry);
         if is_repeat && is_name {
             continue;
         }
@@ -61,10 +59,9 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
 }
 
 /// Whether two entries are the `name` of a REST request and the `name` in its `config`.
-fn are_outer_and_inner_name(document: &Client, earlier: ClientEntry<'_>, entry: ClientEntry<'_>) -> bool {
-    let between =
-        || document.source().bytes().get(earlier.span().end..entry.span().start).unwrap_or_default();
-    entry.key == "name" && document.syntax() == Syntax::Json && between().contains(&b'{')
+fn are_outer_and_inner_name(client: &Client, earlier: ClientEntry<'_>, entry: ClientEntry<'_>) -> bool {
+    let between = || client.source().bytes().get(earlier.span().end..entry.span().start).unwrap_or_default();
+    entry.key == "name" && client.syntax() == Syntax::Json && between().contains(&b'{')
 }
 
 /// Whether a key is used as a substitute for a comment in JSON, such as `"_comment"` or `"//"`.

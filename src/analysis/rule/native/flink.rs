@@ -10,14 +10,14 @@ use crate::{
 
 /// Reports a transaction timeout that expires before even the fastest checkpoint completes.
 pub(super) fn check_interval(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let interval = ExactlyOnceSink::of(cx.own.file.document)?.limits.active_interval()?;
+    let interval = ExactlyOnceSink::of(cx.own.file.client)?.limits.active_interval()?;
     (1..=interval.millis?).contains(&transaction_timeout(cx)?).then(|| timeout_problem(interval))?
 }
 
 /// Reports a transaction timeout that covers the checkpoint interval, but expires while the job waits for its
 /// first restart.
 pub(super) fn check_restart(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let limits = &ExactlyOnceSink::of(cx.own.file.document)?.limits;
+    let limits = &ExactlyOnceSink::of(cx.own.file.client)?.limits;
     let interval = limits.active_interval().and_then(|interval| interval.millis).unwrap_or(0);
     let delay = limits.restart_delay.as_ref()?;
     let remaining = transaction_timeout(cx)?.checked_sub(interval)?;

@@ -62,7 +62,7 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
         return report_provider_failure(cx, refusal);
     }
     let role = cx.file.role;
-    let document = cx.file.document;
+    let client = cx.file.client;
     if role == Role::Streams && streams::settings::report_conflict(cx, refusal) {
         return;
     }
@@ -74,7 +74,7 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
         Role::MirrorMaker => "flow",
         _ => "worker",
     };
-    match (refusal.reason, file.entry(name).map(|index| document.entry(index))) {
+    match (refusal.reason, file.entry(name).map(|index| client.entry(index))) {
         // Another rule names the transformation or predicate that lacks its type.
         (Reason::Missing, _) if matches!(refusal.framework_key, Some("transforms" | "predicates")) => {}
         (Reason::Missing, _) => {
@@ -137,7 +137,7 @@ fn report_provider_failure(cx: &mut FileContext<'_>, refusal: &Refusal) {
         Reason::ConfigProviderClass => entry.key.ends_with(part),
         _ => is_allow_list(entry.key) && entry.marked_value().split(',').any(|path| path == part),
     };
-    let Some(entry) = cx.file.document.entries().rfind(is_cause) else { return };
+    let Some(entry) = cx.file.client.entries().rfind(is_cause) else { return };
     for rule in Rule::for_reason(refusal.reason) {
         cx.report_at(rule, entry).arg(Argument::Part, part).arg(Argument::Exception, refusal.exception);
     }

@@ -35,7 +35,7 @@ const WORKERS: [Framework; 2] = [Framework::Distributed, Framework::Standalone];
 pub(super) fn check_keys(cx: &mut FileContext<'_>) {
     let file = cx.file;
     let role = cx.file.role;
-    for entry in file.document.entries() {
+    for entry in file.client.entries() {
         if let Some(framework) = file.frameworks.first() {
             check_key_release(cx, framework.framework(), entry);
         }

@@ -43,7 +43,7 @@ const WITHOUT_SCALA: VersionSet = releases!("2.0.0"..);
 /// component or release.
 pub(super) fn check_client_keys(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    for entry in file.document.entries() {
+    for entry in file.client.entries() {
         // A client receives the last of several entries with one name; the others are duplicates.
         let receivers = file
             .views
@@ -103,8 +103,7 @@ pub(super) fn check_scala_client(cx: &mut FileContext<'_>) {
             .is_some_and(|foreign| matches!(foreign.whose, KeyOwner::OldConsumer | KeyOwner::OldProducer))
     };
     let releases = cx.clients.difference(cx.file.java_client_releases(cx.clients));
-    if let Some(entry) = cx.file.document.entries().find(|entry| !releases.is_empty() && is_scala_key(entry))
-    {
+    if let Some(entry) = cx.file.client.entries().find(|entry| !releases.is_empty() && is_scala_key(entry)) {
         cx.report_at(FileRule::ScalaClient, entry).only_on(releases);
     }
 }
@@ -175,7 +174,7 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &st
         let is_replication = name == "replication.factor";
         let may_be_for_streams = *owner == KeyOwner::Streams || is_replication;
         // Under its own prefix, an application may keep settings for topics and credentials too.
-        if file.is_prefixed() || (may_be_for_streams && applies_to_streams(file.document, entry.index)) {
+        if file.is_prefixed() || (may_be_for_streams && applies_to_streams(file.client, entry.index)) {
             return;
         }
 
@@ -214,7 +213,7 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &st
     } else if let Some(key) = nearest::closest_key(name, is_read) {
         report_misnamed_key(cx, FileRule::MisspeltKey, entry, releases_with_key(key, clients), Some(key));
     } else if let Some(key) = key_after_client_prefix(name).filter(|key| is_read(*key))
-        && file.document.is_whole_file()
+        && file.client.is_whole_file()
         && !file.is_prefixed()
     {
         let severity =
@@ -377,7 +376,7 @@ fn report_misnamed_key<'c, 'a>(
         && can_mean(intended, entry)
         && !entry.marked_value().starts_with("kafka.");
     // Renaming cannot finish a file of the Scala client: its serializers and modes have no equivalent.
-    let needs_scala = || file.is_scala && file.document.entries().any(|other| is_scala_only(other.key));
+    let needs_scala = || file.is_scala && file.client.entries().any(|other| is_scala_only(other.key));
     let change = if keeps_value && !needs_scala() { entry.with_key(&renamed) } else { None };
     report.fix(change).renames_to(&renamed)
 }
@@ -445,7 +444,7 @@ fn grade_misnamed_key(
         }
     }
     // A file with a single key cannot be the whole configuration, so more settings must come from elsewhere.
-    if cx.file.is_scala && cx.file.document.entries().len() == 1 && !cx.options.complete {
+    if cx.file.is_scala && cx.file.client.entries().len() == 1 && !cx.options.complete {
         grade.outcome = Outcome::SilentlyDifferent;
     }
     grade

@@ -16,7 +16,7 @@ const MIRROR_KEYS: [&str; 6] =
 
 pub(super) fn check_globs(cx: &mut FileContext<'_>) {
     let is_mirror = is_mirror(cx.file);
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         let in_flow = entry.key.split_once("->").and_then(|(_, rest)| rest.split_once('.'));
         let name = in_flow.map_or(entry.key, |(_, name)| name);
         let is_pattern = if is_mirror { MIRROR_KEYS.contains(&name) } else { name == "topics.regex" };

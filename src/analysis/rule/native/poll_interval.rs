@@ -14,10 +14,8 @@ pub(super) fn check_against_session(cx: &ClientContext<'_>) -> Option<ClientProb
     let interval = cx.number(MAX_POLL_INTERVAL_MS)?;
     let session = cx.number(SESSION_TIMEOUT_MS);
 
-    let is_open = file
-        .document
-        .layered()
-        .is_some_and(|client| client.is_open() && !client.application.lacks_only_module);
+    let is_open =
+        file.client.layered().is_some_and(|client| client.is_open() && !client.application.lacks_only_module);
     let minimum =
         cx.value(KeyRef::DefaultBroker("group.min.session.timeout.ms")).and_then(|value| value.as_number());
     let session_may_be_replaced = is_open && session > Some(interval);

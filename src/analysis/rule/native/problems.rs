@@ -13,10 +13,10 @@ use crate::{
 /// Reports the problems that the reader recorded for a client and for its effective settings.
 pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let document = cx.file.document;
-    let Some(client) = document.layered() else { return };
+    let client = cx.file.client;
+    let Some(layered) = client.layered() else { return };
 
-    for entry in document.entries() {
+    for entry in client.entries() {
         let Some(setting) = entry.setting() else { continue };
         let Some(problem) = &setting.problem else { continue };
         let Some(rule) = rule(problem.rule) else { continue };
@@ -26,15 +26,15 @@ pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
         });
     }
 
-    for problem in &client.problems {
+    for problem in &layered.problems {
         let releases = problem.releases.map_or(cx.clients, |affected| affected.intersection(cx.clients));
         let Some(rule) = rule(problem.rule) else { continue };
         if !cx.options.is_enabled(rule) || releases.is_empty() {
             continue;
         }
 
-        let source = problem.file.as_ref().unwrap_or(&client.file);
-        let span = problem.span.and_then(|span| document.source_map()?.global_span(source, span));
+        let source = problem.file.as_ref().unwrap_or(&layered.file);
+        let span = problem.span.and_then(|span| client.source_map()?.global_span(source, span));
         let roles = if file.views.len() > 1 { cx.affected_roles(rule, span) } else { vec![file.role] };
         let site = FindingSite { file: file.id, span, keys: problem.keys.clone(), roles, inner: None };
         let render = || Rendered::of(rule, &problem_details(problem), None);

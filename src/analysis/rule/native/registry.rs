@@ -17,7 +17,7 @@ fn converter_prefix<'a>(key: &'a str, name: &str) -> Option<&'a str> {
 /// from the URL.
 pub(super) fn check_credentials_source(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    for entry in file.document.entries() {
+    for entry in file.client.entries() {
         // `CachedSchemaRegistryClient` strips `schema.registry.` from the keys that have it.
         let names = ["schema.registry.basic.auth.user.info", "basic.auth.user.info"];
         let Some(prefix) = names.iter().find_map(|name| converter_prefix(entry.key, name)) else { continue };

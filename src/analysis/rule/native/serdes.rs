@@ -32,8 +32,7 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
     // A file that has the brokers' addresses is expected to have these settings too.
     let is_complete = |view: &&ClientSettings<'_>| {
         let has_brokers = || view.last_setting(key::BOOTSTRAP_SERVERS.name()).is_some();
-        file.completeness == Completeness::Complete
-            || (has_brokers() && !file.document.has_external_settings())
+        file.completeness == Completeness::Complete || (has_brokers() && !file.client.has_external_settings())
     };
 
     for view in file.views.iter().filter(is_complete) {
@@ -46,7 +45,7 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
             // The delegate of a deserializer that the client does not get is never created.
             let outer = || view.last_setting(&format!("{side}.deserializer"));
             let is_unused = slot.ends_with(".delegate.class")
-                && file.document.layered().is_some_and(|client| !client.is_plain())
+                && file.client.layered().is_some_and(|client| !client.is_plain())
                 && outer().is_none_or(|(class, _)| class.starts_with("org.apache.kafka."));
             let is_wrong_kind = slot.ends_with(".serializer") && class.ends_with("Deserializer");
             if is_replaced || is_unused || is_wrong_kind {
@@ -54,7 +53,7 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
             }
 
             if let Some((variant, outcome, needed)) = required_settings(class, side)
-                && !needed.iter().any(|name| may_be_set(file.document, view, name))
+                && !needed.iter().any(|name| may_be_set(file.client, view, name))
             {
                 cx.report_at(FileRule::SerializerSettingMissing, entry)
                     .keys([entry.key, &needed[0]])
@@ -67,14 +66,14 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
     }
 }
 
-fn may_be_set(document: &Client, view: &ClientSettings<'_>, name: &str) -> bool {
+fn may_be_set(client: &Client, view: &ClientSettings<'_>, name: &str) -> bool {
     // A list that Spring fails to bind has its own rule.
     let is_list =
         |entry: ClientEntry<'_>| entry.key.strip_suffix("[0]").is_some_and(|key| key.ends_with(name));
     view.last_setting(name).is_some()
-        || document.framework_settings().iter().any(|supplied| supplied.key == name)
-        || document.entries().any(is_list)
-        || document.layered().is_some_and(|client| client.may_override(name))
+        || client.framework_settings().iter().any(|supplied| supplied.key == name)
+        || client.entries().any(is_list)
+        || client.layered().is_some_and(|layered| layered.may_override(name))
 }
 
 /// Looks up the settings that a serializer or deserializer class requires. Returns the message variant and

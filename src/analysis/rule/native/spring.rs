@@ -19,12 +19,12 @@ use crate::{
 
 /// Checks one client of a Spring application.
 pub(super) fn check_properties(cx: &mut FileContext<'_>) {
-    let document = cx.file.document;
-    if Host::of(document) != Some(Host::Spring) {
+    let client = cx.file.client;
+    if Host::of(client) != Some(Host::Spring) {
         return;
     }
     check_binding_brokers(cx);
-    for entry in document.entries() {
+    for entry in client.entries() {
         let Some(setting) = entry.setting() else { continue };
         let releases = cx.clients.intersection(setting.releases.unwrap_or(VersionSet::ALL));
         if setting.problem.is_none() && !releases.is_empty() {
@@ -40,7 +40,7 @@ fn check_property(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
         cx.report_at(FileRule::TrustedPackagesQuoted, entry).fix(unquoted);
     } else if let Some(intended) = spring::correct_misplaced_property(entry.key) {
         report_misplaced(cx, entry, intended);
-    } else if let Some(intended) = suggest_client_property(cx.file.document, entry)
+    } else if let Some(intended) = suggest_client_property(cx.file.client, entry)
         && cx.file.role != Role::Streams
     {
         report_unknown(cx, entry, intended).variant(Variant::Prefix);
@@ -55,12 +55,12 @@ fn check_property(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
 
 /// Returns the intended property for a name such as `spring.kafka.properties.producer.acks`. Only Kafka
 /// Streams strips such a client prefix.
-fn suggest_client_property(document: &Client, entry: ClientEntry<'_>) -> Option<String> {
+fn suggest_client_property(configured: &Client, entry: ClientEntry<'_>) -> Option<String> {
     let (client, name) = PrefixKind::Plain.split(entry.key)?;
     let key = KeyId::named(&name.replace('-', ".")).filter(|key| key.is_known_to(client))?;
     let is_for_all = spring::kafka_property_name(entry.raw_key())?.starts_with("properties.");
-    let is_used = any_source_contains(document, "streams")
-        || any_source_contains(document, &format!("${{{}", entry.raw_key()));
+    let is_used = any_source_contains(configured, "streams")
+        || any_source_contains(configured, &format!("${{{}", entry.raw_key()));
     (is_for_all && !is_used).then(|| format!("spring.kafka.{}.properties.{}", client.name(), key.name()))
 }
 
@@ -76,10 +76,10 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, intended: 
         spring::correct_misplaced_property(entry.key).map(|_| (entry.source().name(), parent))
     }
 
-    let document = cx.file.document;
+    let client = cx.file.client;
     let block = misplaced_block(entry);
     let is_in_block = |other: ClientEntry<'_>| block.is_some() && misplaced_block(other) == block;
-    let mut lines = document.entries().filter(|other| other.index == entry.index || is_in_block(*other));
+    let mut lines = client.entries().filter(|other| other.index == entry.index || is_in_block(*other));
     if lines.next().is_some_and(|first| first.index == entry.index) {
         let others: Vec<ClientEntry<'_>> = lines.collect();
         let keys = [&entry].into_iter().chain(&others).map(|line| line.key);
@@ -91,16 +91,16 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, intended: 
 }
 
 /// Whether an entry applies to all clients of an application that uses Kafka Streams.
-pub(super) fn applies_to_streams(document: &Client, index: usize) -> bool {
-    let is_for_all = spring::kafka_property_name(document.entry(index).raw_key())
+pub(super) fn applies_to_streams(client: &Client, index: usize) -> bool {
+    let is_for_all = spring::kafka_property_name(client.entry(index).raw_key())
         .is_some_and(|name| name.starts_with("properties."));
-    is_for_all && any_source_contains(document, "streams")
+    is_for_all && any_source_contains(client, "streams")
 }
 
 /// Whether any of the client's files contains `text`.
-fn any_source_contains(document: &Client, text: &str) -> bool {
+fn any_source_contains(client: &Client, text: &str) -> bool {
     let mut sources =
-        document.layered().into_iter().flat_map(|client| &client.depends_on).chain([document.source()]);
+        client.layered().into_iter().flat_map(|layered| &layered.depends_on).chain([client.source()]);
     sources.any(|source| memchr::memmem::find(source.bytes(), text.as_bytes()).is_some())
 }
 
@@ -109,7 +109,7 @@ fn check_binding_brokers(cx: &mut FileContext<'_>) {
         let name = entry.raw_key().strip_prefix("spring.cloud.stream.kafka.");
         name.is_some_and(|name| name.starts_with("bindings.") || name.starts_with("default."))
     };
-    if let Some(entry) = cx.file.document.last(key::BOOTSTRAP_SERVERS.name()).filter(is_binding_key) {
+    if let Some(entry) = cx.file.client.last(key::BOOTSTRAP_SERVERS.name()).filter(is_binding_key) {
         cx.report_at(FileRule::BrokersOfOneBinding, entry);
     }
 }
@@ -118,7 +118,7 @@ fn check_binding_brokers(cx: &mut FileContext<'_>) {
 /// `KafkaMessageListenerContainer.ListenerConsumer` asserts against this.
 fn check_manual_ack(cx: &mut FileContext<'_>, mode: ClientEntry<'_>) {
     let is_manual = is_manual_ack_mode(mode);
-    let commits = cx.file.document.last("enable.auto.commit");
+    let commits = cx.file.client.last("enable.auto.commit");
     let commits = commits.filter(|entry| {
         is_manual && entry.known_value().is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
     });
@@ -162,7 +162,7 @@ fn check_unknown_name(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &s
         return;
     }
 
-    let is_used = || any_source_contains(file.document, &format!("${{{}", entry.raw_key()));
+    let is_used = || any_source_contains(file.client, &format!("${{{}", entry.raw_key()));
     let intended = match (spring::documented_name(&hyphened), named) {
         (Some(documented), _) => Some(documented.to_owned()),
         (None, Some(key)) => Some(format!("{client}properties.{}", key.name())),

@@ -48,7 +48,7 @@ pub(super) fn check_state_directory(cx: &mut FileContext<'_>) {
 pub(super) fn check_single_replica(cx: &mut FileContext<'_>) {
     const KEY: &str = "replication.factor";
     // A single broker cannot have more than one replica.
-    if cx.file.document.container().is_some_and(|container| container.nodes == 1) {
+    if cx.file.client.container().is_some_and(|container| container.nodes == 1) {
         return;
     }
 

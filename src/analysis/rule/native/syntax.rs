@@ -21,7 +21,7 @@ use crate::{
 };
 
 pub(super) fn check_syntax(cx: &mut FileContext<'_>) {
-    for problem in cx.file.document.problems(&|name| cx.file.is_relevant_key(name)) {
+    for problem in cx.file.client.problems(&|name| cx.file.is_relevant_key(name)) {
         if let Some((rule, variant)) = rule_for_problem(&problem.kind) {
             report(cx, &problem, rule, variant);
         }
@@ -30,9 +30,9 @@ pub(super) fn check_syntax(cx: &mut FileContext<'_>) {
 
 fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, variant: Variant) {
     let file = cx.file;
-    let document = cx.file.document;
+    let client = cx.file.client;
     let kind = &problem.kind;
-    let entry = problem.entry.map(|index| document.entry(index));
+    let entry = problem.entry.map(|index| client.entry(index));
     let key = entry.map(|entry| entry.key);
     let intended = entry.and_then(|entry| intended_name(problem, entry));
 
@@ -48,7 +48,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
     // An apparent comment may be the end of a secret.
     let may_be_secret = *kind == SyntaxKind::InlineComment && key.is_some_and(is_secret_key);
     let is_harmless = variant == Variant::NoKey
-        || has_comment_as_value(document, problem)
+        || has_comment_as_value(client, problem)
         || (*kind == SyntaxKind::QuotedValue && entry.is_some_and(is_empty_login));
     let Grade { severity, outcome } = match intended.as_deref().and_then(KeyId::named) {
         Some(key) => cx.misnamed_key_grade(key),
@@ -57,7 +57,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
         None => Grade::of(Rule::of(rule)),
     };
 
-    let detached: Vec<ClientEntry<'_>> = detached_entries(kind).map(|index| document.entry(index)).collect();
+    let detached: Vec<ClientEntry<'_>> = detached_entries(kind).map(|index| client.entry(index)).collect();
     // The line after a secret may start with a piece of it.
     let is_printable =
         |name: &str| !key.is_some_and(is_secret_key) || is_jaas_word(name) || file.is_relevant_key(name);
@@ -76,8 +76,8 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
         _ => problem.span,
     };
 
-    let (argument, text) = message_argument(document, problem, entry);
-    let corrections = entry.map(|entry| corrections(document, problem, entry)).unwrap_or_default();
+    let (argument, text) = message_argument(client, problem, entry);
+    let corrections = entry.map(|entry| corrections(client, problem, entry)).unwrap_or_default();
     cx.report_at(rule, entry)
         .span(span)
         .keys(keys.chain(dropped_key(kind)))
@@ -90,7 +90,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
         .arg(Argument::Keys, display_keys(&detached_keys))
         .arg(Argument::Meant, intended.unwrap_or_default())
         .arg(Argument::Key, display_key(key.or(dropped_key(kind)).unwrap_or_default()))
-        .fix(if may_be_secret { Vec::new() } else { document.fixes_for(problem) });
+        .fix(if may_be_secret { Vec::new() } else { client.fixes_for(problem) });
 }
 
 /// Whether a SASL setting is just a pair of quotes, as it often is for a client that does not authenticate.
@@ -151,8 +151,8 @@ const fn rule_for_problem(kind: &SyntaxKind) -> Option<(FileRule, Variant)> {
 }
 
 /// Whether a comment takes the place of a value: `topic.prefix: # TODO`.
-fn has_comment_as_value(document: &Client, problem: &SyntaxProblem) -> bool {
-    let (source, span) = document.locate(problem.span);
+fn has_comment_as_value(client: &Client, problem: &SyntaxProblem) -> bool {
+    let (source, span) = client.locate(problem.span);
     let rest = source.bytes().get(span.end..).unwrap_or_default();
     let next = rest.iter().find(|byte| !matches!(byte, b':' | b' ' | b'\t'));
     matches!(problem.kind, SyntaxKind::Null { .. }) && next == Some(&b'#')
@@ -189,7 +189,7 @@ fn intended_name(problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Option<Stri
 }
 
 /// Returns the settings that the client receives in place of `entry` once a syntax problem is corrected.
-fn corrections(document: &Client, problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Vec<Correction> {
+fn corrections(client: &Client, problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Vec<Correction> {
     /// No id or mode is this long. Joined lines can each have a problem, so searching their value for each takes
     /// quadratic time.
     const MAX_VALUE_BYTES: usize = 1024;
@@ -207,7 +207,7 @@ fn corrections(document: &Client, problem: &SyntaxProblem, entry: ClientEntry<'_
     }
 
     // Text that joined the value, such as a comment, may have lost an escape. The clean value is then unknown.
-    let excess = document.text(problem.span);
+    let excess = client.text(problem.span);
     let before_excess = value.rfind(excess.trim()).map(|start| &value[..start]);
     let with_value = |value: Option<&str>| Correction::sets(entry.key, value);
 
@@ -254,7 +254,7 @@ fn detached_entries(kind: &SyntaxKind) -> Range<usize> {
 /// Builds the message template argument for a syntax problem: the parser's error, the kind of value, the name
 /// of an invisible character or the offending text.
 fn message_argument(
-    document: &Client,
+    client: &Client,
     problem: &SyntaxProblem,
     entry: Option<ClientEntry<'_>>,
 ) -> (Argument, String) {
@@ -264,7 +264,7 @@ fn message_argument(
         SyntaxKind::InvisibleCharacter { character } => *character,
         _ => {
             let key = entry.map_or("", |entry| entry.key);
-            return (Argument::Part, display_value(key, &document.text(problem.span)));
+            return (Argument::Part, display_value(key, &client.text(problem.span)));
         }
     };
 

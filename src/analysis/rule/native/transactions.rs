@@ -30,7 +30,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let is_prefixed = cx.own.file.is_prefixed();
     let awaits_group = setting.by.is_none()
         && cx.own.file.completeness != Completeness::Complete
-        && !cx.own.file.document.layered().is_some_and(|client| client.code.has_all_keys)
+        && !cx.own.file.client.layered().is_some_and(|client| client.code.has_all_keys)
         && cx.inner.is_none();
     let commits = client.guarantees.auto_commit.unwrap_or(setting.value == Value::Boolean(true));
     // If the application stores offsets itself, librdkafka only commits processed records.
@@ -48,7 +48,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
 
 /// Reports a consumer whose code commits offsets, although auto-commit can come first.
 pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let client = cx.own.file.document.layered()?;
+    let client = cx.own.file.client.layered()?;
     let effective = cx.own.effective;
     let LateCommit { at, variant, shows_loss } = client.commits.late.as_ref()?;
     let setting = effective.setting(key::ENABLE_AUTO_COMMIT)?;
@@ -76,17 +76,17 @@ pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
 
 /// Reports a constant `transactional.id` in a workload that has several replicas.
 pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let document = cx.own.file.document;
-    let replicas = document.layered()?.deployment.replicas.filter(|replicas| *replicas > 1)?;
+    let client = cx.own.file.client;
+    let replicas = client.layered()?.deployment.replicas.filter(|replicas| *replicas > 1)?;
     let (_, entry) = cx.entry(KeyRef::Own(key::TRANSACTIONAL_ID))?;
-    let mut unread = document.layered()?.overriding_layers(entry.key).flat_map(|layer| &layer.open);
+    let mut unread = client.layered()?.overriding_layers(entry.key).flat_map(|layer| &layer.open);
     let may_vary = unread.any(|source| !source.is_outside)
         || entry.literal().is_none()
-        || document.text(entry.value_span).contains(['$', '{']);
+        || client.text(entry.value_span).contains(['$', '{']);
     // Before 3.0, spring-kafka's listener containers append the input partition and need a common prefix.
-    let is_per_partition = Host::of(document) == Some(Host::Spring)
+    let is_per_partition = Host::of(client) == Some(Host::Spring)
         && cx.own.effective.version < release!("3.3.0")
-        && !document.layered()?.code.serves_no_listener;
+        && !client.layered()?.code.serves_no_listener;
     (!may_vary && !is_per_partition && !entry.trimmed_marked_value().is_empty()).then(|| {
         ClientProblem::new([key::TRANSACTIONAL_ID])
             .variant(Variant::Replicas)
@@ -97,16 +97,16 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 
 /// Reports a transactional client whose brokers cannot create the transaction log, or cannot write to it.
 pub(super) fn check_transaction_log(cx: &mut FileContext<'_>) {
-    let document = cx.file.document;
+    let client = cx.file.client;
     let facts = &cx.options.facts;
     let Some(replicas) = facts.value(LOG_REPLICAS).and_then(|value| value.as_number()) else { return };
-    let Some(entry) = entry_enabling_transactions(document, cx.file.role) else { return };
+    let Some(entry) = entry_enabling_transactions(client, cx.file.role) else { return };
     let brokers = facts.count.and_then(|count| i64::try_from(count).ok()).unwrap_or(0);
     let min_isr = facts.value(LOG_MIN_ISR).and_then(|value| value.as_number()).unwrap_or(0);
     // If a broker in the same file sets the replication factor, that line has its own finding.
     let (variant, limit) = if (1..replicas).contains(&brokers) {
         (Variant::Default, brokers)
-    } else if document.brokers().is_empty()
+    } else if client.brokers().is_empty()
         && replicas < min_isr
         && facts.version.is_some_and(|broker| broker < MIN_ISR_CAPPED_SINCE)
     {
@@ -120,13 +120,13 @@ pub(super) fn check_transaction_log(cx: &mut FileContext<'_>) {
         .arg(Argument::Limit, limit);
 }
 
-fn entry_enabling_transactions(document: &Client, role: Role) -> Option<ClientEntry<'_>> {
+fn entry_enabling_transactions(client: &Client, role: Role) -> Option<ClientEntry<'_>> {
     let (key, prefix) = match role {
         Role::Streams => ("processing.guarantee", "exactly_once"),
         Role::ConnectWorker => ("exactly.once.source.support", "enabled"),
         _ => (key::TRANSACTIONAL_ID.name(), ""),
     };
-    document
+    client
         .last(key)
         .filter(|entry| !entry.has_empty_value() && entry.trimmed_marked_value().starts_with(prefix))
 }
@@ -150,7 +150,7 @@ pub(super) fn check_message_format(cx: &ClientContext<'_>) -> Option<ClientProbl
 pub(super) fn check_streams_isolation(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let file = cx.own.file;
     let is_exactly_once =
-        file.role == Role::Streams && entry_enabling_transactions(file.document, file.role).is_some();
+        file.role == Role::Streams && entry_enabling_transactions(file.client, file.role).is_some();
     if !is_exactly_once {
         return None;
     }

@@ -38,8 +38,8 @@ pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
     // On older releases, a reference to a provider is a placeholder like any other.
     let mut on_older = Vec::new();
     let mut on_newer = Vec::new();
-    let declared = LazyCell::new(|| declared_providers(file.document));
-    for entry in file.document.entries() {
+    let declared = LazyCell::new(|| declared_providers(file.client));
+    for entry in file.client.entries() {
         let Some(key) = file.keys[entry.index] else { continue };
         if entry.known_value().is_none() || !is_placeholder_of(key, entry.marked_value()) {
             continue;
@@ -110,8 +110,8 @@ fn first_provider(value: &str) -> Option<&str> {
     value.split_once("${").and_then(|(_, after)| after.split_once(':')).map(|(name, _)| name)
 }
 
-fn declared_providers(document: &Client) -> HashSet<&str> {
-    let declarations = document.entries().filter(|entry| entry.key.ends_with("config.providers"));
+fn declared_providers(client: &Client) -> HashSet<&str> {
+    let declarations = client.entries().filter(|entry| entry.key.ends_with("config.providers"));
     declarations.flat_map(|entry| entry.marked_value().split(',')).map(str::trim).collect()
 }
 
@@ -204,7 +204,7 @@ pub(super) fn check_random_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     };
     // From 2.6, Spring for Apache Kafka fences through the consumer group by default.
     let is_prefix =
-        Host::of(cx.own.file.document) == Some(Host::Spring) && cx.own.effective.version >= release!("2.6.0");
+        Host::of(cx.own.file.client) == Some(Host::Spring) && cx.own.effective.version >= release!("2.6.0");
     ClientProblem::new([key::TRANSACTIONAL_ID])
         .grade_if(is_prefix, Severity::Info, Outcome::WeakerGuarantee)
         .variant(if is_prefix { Variant::Prefix } else { Variant::Default })

@@ -34,9 +34,9 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
             return;
         }
     } else {
-        let named = entries(finding, input.document).next().map(|entry| entry.span());
+        let named = entries(finding, input.client).next().map(|entry| entry.span());
         finding.span =
-            named.or_else(|| input.document.layered()?.site).or_else(|| representative_span(finding, input));
+            named.or_else(|| input.client.layered()?.site).or_else(|| representative_span(finding, input));
     }
 
     // The rule's label describes the absent key, not the line that the finding now points at.
@@ -96,7 +96,7 @@ fn first_key_of_main_section(file: &Client) -> Option<Span> {
 /// Returns the span of the start-up log line that shows the default value of the finding's key.
 fn logged_default_span(finding: &Finding, input: &RuleInput<'_>) -> Option<Span> {
     let key = finding.keys.first()?;
-    let mut settings = input.document.layered()?.settings();
+    let mut settings = input.client.layered()?.settings();
     let setting = settings.find(|setting| setting.explicit == Explicit::No && setting.key == *key)?;
     Some(setting.location()?.entry().span())
 }
@@ -111,5 +111,5 @@ fn representative_span(finding: &Finding, input: &RuleInput<'_>) -> Option<Span>
         .entry_specific_to(finding.role())
         .or_else(|| input.keys.iter().position(|key| *key == Some(key::BOOTSTRAP_SERVERS)))
         .or_else(|| input.keys.iter().position(Option::is_some))?;
-    Some(input.document.entry(entry).span())
+    Some(input.client.entry(entry).span())
 }

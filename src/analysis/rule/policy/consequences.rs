@@ -46,7 +46,7 @@ pub(super) fn merge_lost_idempotence(findings: &mut Vec<Finding>, options: &Opti
 
 /// Drops the findings that renaming a misnamed key would resolve, unless they are more severe than the
 /// finding for that key.
-pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, document: &Client) {
+pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, client: &Client) {
     if findings.len() < 2 {
         return;
     }
@@ -60,11 +60,11 @@ pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, document
     findings.retain(|finding| {
         // A rule's conditions may hold whatever the key's value is, so only an info is dropped for them.
         let tested = tested_keys(finding)
-            .filter(|key| finding.severity == Severity::Info && entry(document, key.name()).is_none());
+            .filter(|key| finding.severity == Severity::Info && entry(client, key.name()).is_none());
         let tested = tested.filter_map(|key| causes.get(key.name()));
         PolicyFlag::Essential.applies_to(finding)
             || PolicyFlag::MisnamedKey.applies_to(finding)
-            || !absent_keys(finding, document).filter_map(|key| causes.get(key)).chain(tested).any(
+            || !absent_keys(finding, client).filter_map(|key| causes.get(key)).chain(tested).any(
                 |(cause, releases)| {
                     severity_rank(finding) <= *cause && finding.clients.difference(*releases).is_empty()
                 },

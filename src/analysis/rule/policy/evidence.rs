@@ -13,7 +13,7 @@ use crate::{
 
 /// Determines how certain it is that a finding's settings reach the client.
 pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> EvidenceLevel {
-    let client = input.document.layered();
+    let client = input.client.layered();
     if is_test(input) {
         return EvidenceLevel::Test;
     }
@@ -22,7 +22,7 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
         !is_about_a_name(input, finding)
             && !holds_as_written(input, finding)
             && client.is_some_and(|client| {
-                entries(finding, input.document).any(|entry| client.may_override(entry.key))
+                entries(finding, input.client).any(|entry| client.may_override(entry.key))
             })
     };
     let relies_on_unset_key =
@@ -36,7 +36,7 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
 fn holds_as_written(input: &RuleInput<'_>, finding: &Finding) -> bool {
     PolicyFlag::AsksForRelease.applies_to(finding)
         && input
-            .document
+            .client
             .layered()
             .is_some_and(|client| client.unread_sources().all(|source| source.is_outside))
 }
@@ -44,12 +44,12 @@ fn holds_as_written(input: &RuleInput<'_>, finding: &Finding) -> bool {
 /// Whether a finding is about a name that the client never reads. It stays wrong whatever else is set.
 fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_unread = |entry: ClientEntry<'_>| {
-        input.keys[entry.index].is_none() && KeyId::named_in(input.document.family(), entry.key).is_none()
+        input.keys[entry.index].is_none() && KeyId::named_in(input.client.family(), entry.key).is_none()
     };
     let is_ignored_property = || {
         finding.outcome == Outcome::Ignored
             && input.is_application()
-            && entries(finding, input.document).next().is_some_and(is_unread)
+            && entries(finding, input.client).next().is_some_and(is_unread)
     };
     PolicyFlag::MisnamedKey.applies_to(finding) || is_ignored_property()
 }
@@ -57,7 +57,7 @@ fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
 /// Whether a finding assumes that a key is unset, although a configuration source that ackward cannot read
 /// may set it.
 pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let Some(client) = input.document.layered() else { return false };
+    let Some(client) = input.client.layered() else { return false };
     // A poll interval that is too short for any session is reported without the session's key.
     let needs_no_other_key = finding.rule == rule_id::POLL_INTERVAL_BELOW_SESSION && finding.keys.len() == 1;
     if needs_no_other_key
@@ -75,7 +75,7 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
     let is_client_key = |name: &&str| {
         KeyId::named(name).zip(input.role.client()).is_none_or(|(key, role)| key.is_known_to(role))
     };
-    absent_keys(finding, input.document).filter(is_client_key).any(|key| client.may_load(key))
+    absent_keys(finding, input.client).filter(is_client_key).any(|key| client.may_load(key))
         || tested_keys(finding).any(|key| !input.sets_key(key) && client.may_load(key.name()))
 }
 
@@ -84,14 +84,14 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
 /// The finding assumes that some keys are unset, but the module may set them, so the help lists those keys. The fix
 /// is marked as unsafe, because it may override the module's values.
 pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
-    let lacks_module = input.document.layered().is_some_and(|client| client.application.lacks_only_module);
+    let lacks_module = input.client.layered().is_some_and(|client| client.application.lacks_only_module);
     if !lacks_module
         || Rule::reports_requirement(finding.rule)
         || !assumes_overridable_key_is_unset(input, finding)
     {
         return;
     }
-    let keys: Vec<_> = keys_assumed_absent(finding, input.document).map(str::to_owned).collect();
+    let keys: Vec<_> = keys_assumed_absent(finding, input.client).map(str::to_owned).collect();
     if !keys.is_empty() {
         let condition = format!("the application's own files were not read, and may set {}", join_and(&keys));
         finding.add_note(condition);
@@ -110,13 +110,13 @@ pub(in crate::analysis) fn client_evidence_level(input: &RuleInput<'_>) -> Evide
 }
 
 fn is_test(input: &RuleInput<'_>) -> bool {
-    input.is_test || input.document.layered().is_some_and(|client| client.is_test)
+    input.is_test || input.client.layered().is_some_and(|client| client.is_test)
 }
 
 /// Returns the heuristic that links a finding's settings to a client, such as a custom key prefix, or `None`
 /// if none was needed.
 pub(super) fn inference_for_finding(input: &RuleInput<'_>, finding: &Finding) -> Option<Inference> {
-    inference_for_entries(input, entries(finding, input.document))
+    inference_for_entries(input, entries(finding, input.client))
 }
 
 fn inference_for_entries<'a>(
@@ -126,7 +126,7 @@ fn inference_for_entries<'a>(
     if input.is_role_given {
         return None;
     }
-    if let Some(client) = input.document.layered() {
+    if let Some(client) = input.client.layered() {
         if client.library == ClientLibrary::LibrdkafkaOrJava {
             return Some(Inference::UncertainLibrary);
         }
@@ -147,12 +147,12 @@ fn inference_for_entries<'a>(
 /// Whether at least half of the keys in a flat YAML file are not Kafka keys. No Kafka tool reads flat YAML,
 /// so the rest may be application-defined too.
 fn is_mixed_yaml(input: &RuleInput<'_>) -> bool {
-    let entries = input.document.entries();
+    let entries = input.client.entries();
     let is_foreign =
         |entry: &ClientEntry<'_>| input.keys[entry.index].is_none() && !input.is_relevant_key(entry.key);
-    input.document.source_kind() == Some("yaml")
+    input.client.source_kind() == Some("yaml")
         && input.role != Role::Connector
-        && !input.document.has_parse_error()
+        && !input.client.has_parse_error()
         && 2 * entries.clone().filter(is_foreign).count() >= entries.len()
 }
 

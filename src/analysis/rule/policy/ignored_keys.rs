@@ -55,7 +55,7 @@ pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> 
     if !matches!(finding.rule, rule_id::LIBRDKAFKA_NAME | rule_id::OLD_CLIENT_NAME) {
         return false;
     }
-    let Some(foreign) = entries(finding, input.document).next().and_then(|entry| Foreign::named(entry.key))
+    let Some(foreign) = entries(finding, input.client).next().and_then(|entry| Foreign::named(entry.key))
     else {
         return false;
     };
@@ -81,7 +81,7 @@ pub(super) fn asks_for_the_default(input: &RuleInput<'_>, finding: &Finding) -> 
     }
 
     let [raw_key] = finding.keys.as_slice() else { return false };
-    let Some(entry) = entries(finding, input.document).next() else { return false };
+    let Some(entry) = entries(finding, input.client).next() else { return false };
     // A deployment may ask for another value than the fallback.
     if is_fallback(entry) {
         return false;
@@ -89,7 +89,7 @@ pub(super) fn asks_for_the_default(input: &RuleInput<'_>, finding: &Finding) -> 
 
     let Some((_, name)) = closest_known_key(raw_key) else { return false };
     let releases = if input.is_release_guessed { VersionSet::ALL } else { finding.clients };
-    input.document.family() == Family::Java
+    input.client.family() == Family::Java
         && releases.iter().all(|release| runs_with(input, name, entry.marked_value(), release))
 }
 
@@ -98,7 +98,7 @@ fn runs_with(input: &RuleInput<'_>, name: &str, value: &str, release: Version) -
     let mut framework_keys = FrameworkKey::all().filter(|key| key.releases.contains(release));
     let Some(key) = KeyId::named(name) else {
         let Some(framework_key) = framework_keys.find(|key| key.name == name) else { return false };
-        let has_default = !input.frameworks.is_empty() && input.document.last(name).is_none();
+        let has_default = !input.frameworks.is_empty() && input.client.last(name).is_none();
         return has_default
             && Value::parse(framework_key.kind, value)
                 .is_ok_and(|value| value == framework_key.default.value());
@@ -109,7 +109,7 @@ fn runs_with(input: &RuleInput<'_>, name: &str, value: &str, release: Version) -
 
 /// Whether a framework's default gives a key this value. Unread settings may replace it, but they would replace a written one too.
 fn is_default_of_framework(input: &RuleInput<'_>, name: &str, value: &str) -> bool {
-    let Some(client) = input.document.layered() else { return false };
+    let Some(client) = input.client.layered() else { return false };
     let Some(setting) = client.settings().rfind(|setting| setting.key == name) else { return false };
     matches!((&setting.origin, &setting.value), (LayerOrigin::Framework(_), LayerValue::Known(text)) if text == value)
 }

@@ -16,48 +16,45 @@ use crate::{
 };
 
 /// Looks up the entry for a finding's key, by its Kafka name or by its spelling in the file.
-pub(super) fn entry<'a>(document: &'a Client, key: &str) -> Option<ClientEntry<'a>> {
-    document.last(key).or_else(|| document.last_by_raw_key(key))
+pub(super) fn entry<'a>(client: &'a Client, key: &str) -> Option<ClientEntry<'a>> {
+    client.last(key).or_else(|| client.last_by_raw_key(key))
 }
 
-/// Returns the entries of `document` that set the finding's keys.
-pub(super) fn entries<'a>(
-    finding: &'a Finding,
-    document: &'a Client,
-) -> impl Iterator<Item = ClientEntry<'a>> {
-    finding.keys.iter().filter_map(|key| entry(document, key))
+/// Returns the client's entries that set the finding's keys.
+pub(super) fn entries<'a>(finding: &'a Finding, client: &'a Client) -> impl Iterator<Item = ClientEntry<'a>> {
+    finding.keys.iter().filter_map(|key| entry(client, key))
 }
 
 /// Returns a warning for a help that suggests removing a line, if an earlier file's value would then apply.
-pub(super) fn describe_restored_line(finding: &Finding, document: &Client) -> Option<String> {
+pub(super) fn describe_restored_line(finding: &Finding, client: &Client) -> Option<String> {
     // No fix removes such a line, so the help of a finding with a fix is about something else, such as quotes.
-    if document.declared().is_none() || finding.fix.is_some() {
+    if client.declared().is_none() || finding.fix.is_some() {
         return None;
     }
     let removal = finding.advice.removal?;
     let is_named = |entry: &ClientEntry<'_>| unprefixed_key(entry.key).map(Removal::Key) == Some(removal);
-    let entry = entries(finding, document).find(is_named).or_else(|| entries(finding, document).next())?;
+    let entry = entries(finding, client).find(is_named).or_else(|| entries(finding, client).next())?;
     let earlier = entry.setting()?.location()?.overridden.as_ref()?;
     let key = display_key(entry.raw_key());
     Some(format!("removing {key} restores the value at {}:{}", earlier.source.name(), earlier.line()))
 }
 
-/// Returns the finding's Kafka keys that are not set in `document`.
-pub(super) fn absent_keys<'a>(finding: &'a Finding, document: &'a Client) -> impl Iterator<Item = &'a str> {
+/// Returns the finding's Kafka keys that the client does not set.
+pub(super) fn absent_keys<'a>(finding: &'a Finding, client: &'a Client) -> impl Iterator<Item = &'a str> {
     let is_setting = |name: &&str| {
         finding.span.is_none()
             || unprefixed_key(name).is_some()
-            || KeyId::named_in(document.family(), name).is_some()
+            || KeyId::named_in(client.family(), name).is_some()
             || BrokerSetting::all().iter().any(|setting| setting.name == *name)
     };
-    finding.keys.iter().map(String::as_str).filter(|key| entry(document, key).is_none()).filter(is_setting)
+    finding.keys.iter().map(String::as_str).filter(|key| entry(client, key).is_none()).filter(is_setting)
 }
 
 /// Returns the missing keys that would resolve a finding if they were set elsewhere, including serializer
 /// settings.
 pub(crate) fn keys_assumed_absent<'a>(
     finding: &'a Finding,
-    document: &'a Client,
+    configured: &'a Client,
 ) -> impl Iterator<Item = &'a str> {
     let is_failure = matches!(finding.outcome, Outcome::RefusesToStart | Outcome::FailsLater);
     let applies =
@@ -79,7 +76,7 @@ pub(crate) fn keys_assumed_absent<'a>(
         .iter()
         .map(String::as_str)
         .chain(alternatives.iter().copied())
-        .filter(move |key| applies && entry(document, key).is_none())
+        .filter(move |key| applies && entry(configured, key).is_none())
         .filter(is_client_key)
 }
 

@@ -122,10 +122,10 @@ pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: 
     }
     apply_actions(CLIENT_POLICY, &mut findings, input, options);
 
-    if !findings.is_empty() && input.document.has_parse_error() {
-        findings.retain(|finding| survives_syntax_error(finding, input.document));
+    if !findings.is_empty() && input.client.has_parse_error() {
+        findings.retain(|finding| survives_syntax_error(finding, input.client));
     }
-    consequences::drop_caused_by_misnamed_keys(&mut findings, input.document);
+    consequences::drop_caused_by_misnamed_keys(&mut findings, input.client);
 
     for finding in &mut findings {
         finalize(finding, input, None, options);
@@ -213,9 +213,9 @@ pub(super) fn intersect_with_java_findings(findings: &mut Vec<Finding>, as_java:
 
 /// Whether a finding is still valid if parsing stopped at a syntax error. A key that seems to be missing may
 /// come after the error.
-pub(super) fn survives_syntax_error(finding: &Finding, document: &Client) -> bool {
+pub(super) fn survives_syntax_error(finding: &Finding, client: &Client) -> bool {
     PolicyFlag::UnparsedSetting.applies_to(finding)
-        || finding.keys.iter().all(|key| keys::entry(document, key).is_some())
+        || finding.keys.iter().all(|key| keys::entry(client, key).is_some())
 }
 
 /// Changes a start-up failure to `FailsLater` if it affects only clients created for tasks, because the
@@ -245,7 +245,7 @@ fn finalize(
         finding.lowered = Some(evidence::describe_doubt(evidence));
     }
     // This note depends on the fix, so it is made before the fix may be removed.
-    let restored = keys::describe_restored_line(finding, input.document);
+    let restored = keys::describe_restored_line(finding, input.client);
     let is_observed = evidence == EvidenceLevel::Observed;
     let is_limited = !is_observed && (finding.fix.is_some() || finding.severity > highest);
     if !is_observed {
@@ -272,7 +272,7 @@ fn finalize(
     }
     evidence::add_module_condition(finding, input);
 
-    if finding.file == input.id && profiles::fix_affects_other_profiles(finding, input.document) {
+    if finding.file == input.id && profiles::fix_affects_other_profiles(finding, input.client) {
         finding.fix = None;
     }
     anchor::assign_location(finding, input);

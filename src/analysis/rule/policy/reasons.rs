@@ -43,7 +43,7 @@ pub(super) fn framework_client_may_be_unused(_: &RuleInput<'_>, finding: &Findin
 /// Whether the help asks for a shorter timeout for a Flink sink. Other producers only abort the transaction.
 pub(super) fn help_lowers_flink_timeout(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.rule == rule_id::TRANSACTION_TIMEOUT_ABOVE_DEFAULT_MAXIMUM
-        && ExactlyOnceSink::of(input.document).is_some()
+        && ExactlyOnceSink::of(input.client).is_some()
 }
 
 /// Whether a framework-created client ignores a setting because another key is missing. Application code
@@ -54,7 +54,7 @@ pub(super) fn is_unused_framework_setting(input: &RuleInput<'_>, finding: &Findi
         && finding.outcome == Outcome::Ignored
         && rule
             .and_then(|rule| rule.at?.key())
-            .is_some_and(|key| absent_keys(finding, input.document).any(|name| name.ends_with(key.name())))
+            .is_some_and(|key| absent_keys(finding, input.client).any(|name| name.ends_with(key.name())))
 }
 
 /// Whether a finding compares two clients and depends on a key that their shared file omits. Code often sets
@@ -69,19 +69,19 @@ pub(super) fn code_may_override_shared_config(input: &RuleInput<'_>, finding: &F
 
 pub(super) fn code_may_set_the_sasl_mechanism(input: &RuleInput<'_>, finding: &Finding) -> bool {
     is_refusal_in_partial_config(input, finding)
-        && absent_keys(finding, input.document).any(|name| unprefixed_key(name) == Some(key::SASL_MECHANISM))
+        && absent_keys(finding, input.client).any(|name| unprefixed_key(name) == Some(key::SASL_MECHANISM))
 }
 
 /// Whether the release of a non-Java client is a guess, and a different release accepts the key.
 pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let Some(name) = finding.keys.first() else { return false };
-    let Some((key, with_name)) = lookup(input.document.family(), name) else { return false };
+    let Some((key, with_name)) = lookup(input.client.family(), name) else { return false };
     let Some(role) = finding.role().client() else { return false };
 
     let releases = with_name.intersection(key.releases(role));
     !releases.is_empty()
         && !releases.overlaps(finding.clients)
-        && input.document.layered().is_some_and(|client| client.release_source.is_assumed())
+        && input.client.layered().is_some_and(|client| client.release_source.is_assumed())
 }
 
 /// Whether an application-defined key below the client's prefix, such as `idempotence` or `autoCommit`, probably
@@ -90,13 +90,13 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
     let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "").to_lowercase();
     let is_below_prefix = |name: &str| {
         let mut client_keys =
-            input.document.entries().filter_map(|entry| Some((entry.key, input.keys[entry.index]?)));
+            input.client.entries().filter_map(|entry| Some((entry.key, input.keys[entry.index]?)));
         client_keys
             .any(|(written, key)| name.starts_with(written.strip_suffix(key.name()).unwrap_or_default()))
     };
     let alias_of = |key: KeyId| {
         let stem = letters(key.name().trim_start_matches("enable."));
-        let mut custom = input.document.entries().filter(|entry| input.keys[entry.index].is_none());
+        let mut custom = input.client.entries().filter(|entry| input.keys[entry.index].is_none());
         custom.find(|entry| {
             letters(entry.key).trim_end_matches("enabled").ends_with(&stem) && is_below_prefix(entry.key)
         })
@@ -106,7 +106,7 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
         return false;
     }
 
-    let mut absent = absent_keys(finding, input.document).filter_map(unprefixed_key);
+    let mut absent = absent_keys(finding, input.client).filter_map(unprefixed_key);
     if absent.any(|key| alias_of(key).is_some()) {
         return true;
     }
@@ -127,15 +127,14 @@ fn may_switch_on(switch: ClientEntry<'_>) -> bool {
 /// `group-id`. That code may set the key itself, or read it under a name of its own.
 pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding: &Finding) -> bool {
     // In Spring's files, such a map usually goes to a listener container, which turns auto-commit off.
-    let is_plain_map = || {
-        is_map_with_kafka_names(input.document) && !is_application_file(input.document.source().file_name())
-    };
+    let is_plain_map =
+        || is_map_with_kafka_names(input.client) && !is_application_file(input.client.source().file_name());
     let is_open_application_section = || {
-        Host::of(input.document) == Some(Host::Application)
-            && input.document.has_external_settings()
+        Host::of(input.client) == Some(Host::Application)
+            && input.client.has_external_settings()
             && !is_plain_map()
     };
-    let has_respelled_keys = || input.is_prefixed() && input.document.entries().any(is_respelled);
+    let has_respelled_keys = || input.is_prefixed() && input.client.entries().any(is_respelled);
 
     PolicyFlag::Essential.applies_to(finding)
         && input.completeness != Completeness::Complete
@@ -148,11 +147,11 @@ fn is_respelled(entry: ClientEntry<'_>) -> bool {
 }
 
 /// Whether the settings are a YAML or JSON map that an application can pass to a client as it is.
-fn is_map_with_kafka_names(document: &Client) -> bool {
+fn is_map_with_kafka_names(client: &Client) -> bool {
     let is_nested_map =
-        document.layered().is_some_and(|client| client.inference == Some(Inference::CustomMap));
-    let is_flat_map = document.source_kind() == Some("yaml") && document.client_kind().is_none();
-    (is_nested_map || is_flat_map) && !document.entries().any(is_respelled)
+        client.layered().is_some_and(|layered| layered.inference == Some(Inference::CustomMap));
+    let is_flat_map = client.source_kind() == Some("yaml") && client.client_kind().is_none();
+    (is_nested_map || is_flat_map) && !client.entries().any(is_respelled)
 }
 
 /// Whether an application-defined property has a value, such as `EVERY_REPLICA`, that code probably
@@ -169,12 +168,12 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
             && accepted.iter().all(|choice| spelling::distance(choice, &word) > 1 + choice.len() / 8)
     };
     finding.rule == rule_id::VALUE_NOT_ACCEPTED
-        && Host::of(input.document) != Some(Host::Code)
+        && Host::of(input.client) != Some(Host::Code)
         && matches!(
             inference_for_finding(input, finding),
             Some(Inference::CustomPrefix | Inference::CustomMap)
         )
-        && entries(finding, input.document).next().is_some_and(is_custom_value)
+        && entries(finding, input.client).next().is_some_and(is_custom_value)
 }
 
 /// Whether a finding is about a TLS name that one of the client's own `security.providers` may support.
@@ -183,7 +182,7 @@ pub(super) fn own_provider_may_support_the_name(input: &RuleInput<'_>, finding: 
         input.keys[entry.index] == Some(key::SECURITY_PROVIDERS)
             && !java_trim(entry.marked_value()).is_empty()
     };
-    finding.rule == rule_id::TLS_NAME_UNKNOWN && input.document.entries().any(registers_provider)
+    finding.rule == rule_id::TLS_NAME_UNKNOWN && input.client.entries().any(registers_provider)
 }
 
 /// Whether the finding is about an ignored URL scheme in a localhost fallback address, and
@@ -193,15 +192,14 @@ pub(super) fn is_scheme_in_localhost_fallback(input: &RuleInput<'_>, finding: &F
         |address: &str| ["localhost:", "127.0.0.1:", "[::1]:"].iter().any(|host| address.starts_with(host));
     finding.rule == rule_id::ADDRESS_SCHEME_IGNORED
         && input.sets_key(key::SECURITY_PROTOCOL)
-        && entries(finding, input.document).next().is_some_and(|entry| {
+        && entries(finding, input.client).next().is_some_and(|entry| {
             is_fallback(entry) && entry.marked_value().split("://").skip(1).all(is_local)
         })
 }
 
 pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let entry = finding
-        .span
-        .and_then(|span| input.document.entry_at(span.start).filter(|entry| entry.span() == span));
+    let entry =
+        finding.span.and_then(|span| input.client.entry_at(span.start).filter(|entry| entry.span() == span));
     entry.is_some_and(|entry| match input.completeness {
         Completeness::Template => entry.trimmed_marked_value().is_empty(),
         other => is_intentionally_blank(entry, other == Completeness::Complete),
@@ -211,17 +209,16 @@ pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Find
 /// Whether the rule assumes a hand-written poll loop, but the consumer runs in Spring's listener container,
 /// which processes every record before polling again.
 pub(super) fn framework_runs_the_poll_loop(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    Host::of(input.document) == Some(Host::Spring) && PolicyFlag::OwnPollLoop.applies_to(finding)
+    Host::of(input.client) == Some(Host::Spring) && PolicyFlag::OwnPollLoop.applies_to(finding)
 }
 
 /// Whether the rule is about group membership, but the consumer assigns partitions itself, as a Flink source does.
 pub(super) fn consumer_joins_no_group(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let code =
-        input.document.layered().filter(|client| client.code.call.is_some()).map(|client| &client.file);
+    let code = input.client.layered().filter(|client| client.code.call.is_some()).map(|client| &client.file);
     let only_assigns =
         || code.is_some_and(|file| file.contains_any(&[".assign("]) && !file.contains_any(&["subscribe"]));
     PolicyFlag::GroupMember.applies_to(finding)
-        && (Host::of(input.document) == Some(Host::Flink) || only_assigns())
+        && (Host::of(input.client) == Some(Host::Flink) || only_assigns())
 }
 
 pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Finding) -> bool {
@@ -233,7 +230,7 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
     }
 
     let sends = input.role == Role::Streams
-        || input.document.layered().is_some_and(|client| client.code.is_used_to_send);
+        || input.client.layered().is_some_and(|client| client.code.is_used_to_send);
     let is_essential = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends);
     let is_expected_with_addresses =
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
@@ -241,8 +238,8 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
 
     // An application's own section gets an info instead, and a map gets the main checks.
     let is_reported_section = application_translates_the_section(input, finding)
-        || (is_essential && is_map_with_kafka_names(input.document));
-    let may_be_set_externally = || input.document.has_external_settings() && !is_reported_section;
+        || (is_essential && is_map_with_kafka_names(input.client));
+    let may_be_set_externally = || input.client.has_external_settings() && !is_reported_section;
     (!is_expected_here || may_be_set_externally())
         && depends_on_absent_key(finding, |key| input.sets_key(key))
 }
@@ -250,7 +247,7 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
 /// Whether a finding misses a key in a form, to which its user may add it. The mistakes of the main checks are copied into
 /// every real file.
 pub(super) fn form_may_get_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    is_form(input.document.source().file_name())
+    is_form(input.client.source().file_name())
         && input.completeness != Completeness::Complete
         && !PolicyFlag::Essential.applies_to(finding)
         && depends_on_absent_key(finding, |key| input.sets_key(key))
@@ -261,9 +258,9 @@ pub(super) fn security_may_be_set_elsewhere(input: &RuleInput<'_>, finding: &Fin
     let is_security =
         |key: KeyId| ["sasl.", "security.", "ssl."].iter().any(|prefix| key.name().starts_with(prefix));
     input.completeness.is_snippet()
-        && input.document.has_external_settings()
+        && input.client.has_external_settings()
         && is_about_client_behaviour(finding)
-        && absent_keys(finding, input.document).filter_map(unprefixed_key).any(is_security)
+        && absent_keys(finding, input.client).filter_map(unprefixed_key).any(is_security)
 }
 
 /// Whether the file's role is unknown, and only some of the possible roles would fail to start.
@@ -301,34 +298,34 @@ pub(super) fn role_is_a_guess(input: &RuleInput<'_>, finding: &Finding) -> bool 
 /// Whether the application's environment could resolve the finding, by replacing a placeholder's default or
 /// adding the security protocol.
 pub(super) fn environment_may_override(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let document = input.document;
+    let client = input.client;
     // Code may build its own client from the application's properties.
     let is_property =
         |entry: ClientEntry<'_>| entry.setting().is_some_and(|setting| setting.provenance.is_some());
-    (input.is_application() || entries(finding, document).any(is_property))
+    (input.is_application() || entries(finding, client).any(is_property))
         && (PolicyFlag::ExpectedWithAddresses.applies_to(finding)
-            || entries(finding, document).any(uses_default)
-            || points_at_overridable_property(finding, document))
+            || entries(finding, client).any(uses_default)
+            || points_at_overridable_property(finding, client))
 }
 
 /// Whether the finding points at a property outside the client's settings that a placeholder or an import
 /// could override.
-fn points_at_overridable_property(finding: &Finding, document: &Client) -> bool {
+fn points_at_overridable_property(finding: &Finding, client: &Client) -> bool {
     let is_open =
-        document.layered().is_some_and(|client| client.layers.last().is_some_and(|top| top.open.is_some()));
+        client.layered().is_some_and(|layered| layered.layers.last().is_some_and(|top| top.open.is_some()));
     !finding.keys.is_empty()
-        && entries(finding, document).next().is_none()
-        && finding.span.is_some_and(|span| is_open || document.text(span).contains("${"))
+        && entries(finding, client).next().is_none()
+        && finding.span.is_some_and(|span| is_open || client.text(span).contains("${"))
 }
 
 /// Whether an ignored setting is harmless, because another setting already has the intended effect.
 pub(super) fn ignored_setting_is_redundant(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let document = input.document;
-    let Some(entry) = entries(finding, document).next() else { return false };
+    let client = input.client;
+    let Some(entry) = entries(finding, client).next() else { return false };
     if input.role == Role::Streams && entry.key == key::GROUP_ID.name() {
-        return finding.outcome == Outcome::Ignored && document.last("application.id").is_some();
+        return finding.outcome == Outcome::Ignored && client.last("application.id").is_some();
     }
-    let intended = intended_key(finding).and_then(|name| document.last(&name));
+    let intended = intended_key(finding).and_then(|name| client.last(&name));
     intended.is_some_and(|other| {
         other.index != entry.index && java_trim(other.marked_value()) == java_trim(entry.marked_value())
     })
@@ -340,34 +337,34 @@ pub(super) fn schema_registry_url_is_unused(input: &RuleInput<'_>, finding: &Fin
     let classes = || {
         let is_class =
             |entry: &ClientEntry<'_>| entry.key.ends_with("serializer") || entry.key.ends_with("serde");
-        input.document.entries().filter(is_class)
+        input.client.entries().filter(is_class)
     };
     let is_plain = |entry: ClientEntry<'_>| {
         let packages = ["org.apache.kafka.", "org.springframework.kafka.support.serializer.J"];
         packages.iter().any(|package| java_trim(entry.marked_value()).starts_with(package))
     };
-    entries(finding, input.document).next().is_some_and(|entry| entry.key == "schema.registry.url")
+    entries(finding, input.client).next().is_some_and(|entry| entry.key == "schema.registry.url")
         && classes().any(|entry| entry.key.contains("value"))
         && classes().all(is_plain)
 }
 
 /// Whether the conditions of a bean keep the client from being created under its profiles. It then has no row either.
 pub(super) fn client_is_switched_off(input: &RuleInput<'_>, _: &Finding) -> bool {
-    input.document.layered().is_some_and(|client| client.application.profiles.is_switched_off)
+    input.client.layered().is_some_and(|client| client.application.profiles.is_switched_off)
 }
 
 pub(super) fn client_has_started(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.outcome == Outcome::RefusesToStart
-        && input.document.layered().is_some_and(|client| client.has_started)
+        && input.client.layered().is_some_and(|client| client.has_started)
 }
 
 /// Whether an ignored setting may just be a default, since a client's log also prints settings that were not
 /// set.
 pub(super) fn ignored_value_may_be_a_default(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if input.document.layered().is_none() || !matches!(finding.outcome, Outcome::Ignored | Outcome::Hygiene) {
+    if input.client.layered().is_none() || !matches!(finding.outcome, Outcome::Ignored | Outcome::Hygiene) {
         return false;
     }
-    let setting = entries(finding, input.document).next().and_then(|entry| entry.setting());
+    let setting = entries(finding, input.client).next().and_then(|entry| entry.setting());
     setting.is_some_and(|setting| setting.explicit == Explicit::Unknown)
 }
 
@@ -381,9 +378,9 @@ pub(super) fn application_reads_the_property(input: &RuleInput<'_>, finding: &Fi
 pub(super) fn application_translates_the_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_unknown = |entry: ClientEntry<'_>| input.keys[entry.index].is_none();
     let is_ignored_as_unknown = || {
-        finding.outcome == Outcome::Ignored && entries(finding, input.document).next().is_some_and(is_unknown)
+        finding.outcome == Outcome::Ignored && entries(finding, input.client).next().is_some_and(is_unknown)
     };
-    input.document.layered().is_some_and(|client| client.has_translated_names)
+    input.client.layered().is_some_and(|client| client.has_translated_names)
         && (PolicyFlag::MisnamedKey.applies_to(finding) || is_ignored_as_unknown())
 }
 
@@ -394,15 +391,15 @@ pub(super) fn setting_may_reach_another_client(input: &RuleInput<'_>, finding: &
 
 /// Returns the other user of the finding's setting, if any: application code or a second client.
 fn other_reader(input: &RuleInput<'_>, finding: &Finding) -> Option<OtherReader> {
-    entries(finding, input.document).next()?.setting()?.other_reader
+    entries(finding, input.client).next()?.setting()?.other_reader
 }
 
 /// Whether a start-up failure comes from a placeholder in sample code, such as `<host:port>`. A `${…}` in
 /// code is still a mistake, because nothing replaces it.
 pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.outcome == Outcome::RefusesToStart
-        && Host::of(input.document) == Some(Host::Code)
-        && entries(finding, input.document).next().is_some_and(|entry| {
+        && Host::of(input.client) == Some(Host::Code)
+        && entries(finding, input.client).next().is_some_and(|entry| {
             let is_blank = |key| is_placeholder_of(key, entry.marked_value());
             !entry.marked_value().contains("${")
                 && entry.known_value().is_some()
@@ -413,15 +410,15 @@ pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Fin
 /// Whether the finding involves a setting that code sets only conditionally. The branch that sets it is
 /// checked as a separate client.
 pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let document = input.document;
+    let client = input.client;
     if finding.rule == rule_id::JAAS_CONFIG_MISSING
-        && document.layered().is_some_and(|client| client.code.has_guarded_login)
+        && client.layered().is_some_and(|layered| layered.code.has_guarded_login)
     {
         return true;
     }
-    let tested = tested_keys(finding).filter_map(|key| document.last(key.name()));
-    document.layered().is_some()
-        && entries(finding, document)
+    let tested = tested_keys(finding).filter_map(|key| client.last(key.name()));
+    client.layered().is_some()
+        && entries(finding, client)
             .chain(tested)
             .filter_map(|entry| entry.setting())
             .any(|setting| setting.explicit == Explicit::Conditional)
@@ -430,10 +427,10 @@ pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) ->
 /// Whether a partly read configuration layer may set a key that the finding assumes is absent. Settings that
 /// are wrong on their own are still reported, with inferred evidence.
 pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let is_set = || finding.keys.first().is_some_and(|key| entry(input.document, key).is_some());
-    let is_written = || finding.span.is_some() || entries(finding, input.document).next().is_some();
+    let is_set = || finding.keys.first().is_some_and(|key| entry(input.client, key).is_some());
+    let is_written = || finding.span.is_some() || entries(finding, input.client).next().is_some();
     assumes_overridable_key_is_unset(input, finding)
-        && !(input.document.layered().is_some_and(|client| client.application.lacks_only_module)
+        && !(input.client.layered().is_some_and(|client| client.application.lacks_only_module)
             && is_written())
         && !(PolicyFlag::SingleCause.applies_to(finding) && is_set() && !is_replaced_factory(input))
 }
@@ -441,15 +438,15 @@ pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &
 /// Whether this is Spring Boot's default client in an application that defines its own factory, which is
 /// checked instead.
 fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
-    Host::of(input.document) == Some(Host::Spring)
+    Host::of(input.client) == Some(Host::Spring)
         && input
-            .document
+            .client
             .layered()
             .is_some_and(|client| client.role.is_none() && client.application.id.is_none())
 }
 
 pub(super) fn unread_config_may_set_intended_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    input.document.layered().is_some_and(|client| {
+    input.client.layered().is_some_and(|client| {
         client.is_open()
             && !client.application.lacks_only_module
             && PolicyFlag::MisnamedKey.applies_to(finding)
@@ -459,7 +456,7 @@ pub(super) fn unread_config_may_set_intended_key(input: &RuleInput<'_>, finding:
 /// Whether the start script of an unknown image may interpret the environment variable, or replace a broker's
 /// settings.
 pub(super) fn start_script_may_read_the_variable(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    input.document.layered().is_some_and(|client| {
+    input.client.layered().is_some_and(|client| {
         let is_broker = client.metadata.reader == Some(ClientKind::Broker);
         client.deployment.has_unknown_image && (is_broker || PolicyFlag::MisnamedKey.applies_to(finding))
     })
@@ -471,13 +468,13 @@ pub(super) fn another_file_disables_the_feature(input: &RuleInput<'_>, finding: 
     let Some(rule) = rule(finding.rule).filter(|rule| matches!(rule.predicate, Predicate::Unread(_))) else {
         return false;
     };
-    let document = input.document;
-    let switches = rule.when.iter().filter_map(|(key, _)| document.last(key.key()?.name()));
-    let mut overriding = switches.filter(|switch| switch.setting().is_some() && document.profile().is_some());
+    let client = input.client;
+    let switches = rule.when.iter().filter_map(|(key, _)| client.last(key.key()?.name()));
+    let mut overriding = switches.filter(|switch| switch.setting().is_some() && client.profile().is_some());
     finding.outcome == Outcome::Ignored
         && overriding.any(|switch| {
-            switch.source().name() == document.source().name()
-                && entries(finding, document).any(|unused| unused.source().name() != switch.source().name())
+            switch.source().name() == client.source().name()
+                && entries(finding, client).any(|unused| unused.source().name() != switch.source().name())
         })
 }
 
@@ -486,7 +483,7 @@ pub(super) fn logs_in_with_kerberos(input: &RuleInput<'_>, finding: &Finding) ->
     if finding.rule != rule_id::JAAS_CONFIG_MISSING {
         return false;
     }
-    let written = |name: &'static str| input.document.entries().filter(move |entry| entry.key.contains(name));
+    let written = |name: &'static str| input.client.entries().filter(move |entry| entry.key.contains(name));
     written("sasl.mechanism").all(|entry| entry.trimmed_marked_value() == "GSSAPI")
         && written("sasl.mechanism").chain(written("sasl.kerberos.")).next().is_some()
 }
@@ -497,38 +494,38 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
         return false;
     }
 
-    let document = input.document;
+    let client = input.client;
     let is_login = |entry: ClientEntry<'_>| match entry.known_value() {
         Some(text) if entry.key.ends_with("jaas.config") => text.contains("Module") || text.contains("${"),
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
     };
 
-    let active = document
+    let active = client
         .layered()
         .into_iter()
-        .flat_map(|client| &client.application.profiles.active)
+        .flat_map(|layered| &layered.application.profiles.active)
         .map(String::as_str);
     let profiles: Vec<_> =
-        active.chain(document.profile().into_iter().flat_map(|list| list.split(','))).collect();
+        active.chain(client.profile().into_iter().flat_map(|list| list.split(','))).collect();
     let has_only_early_profiles =
         !profiles.is_empty() && profiles.iter().all(|name| Stage::preferring_production(name).is_early());
-    let is_file_of_early_stage = !is_source_code(document.source().name()) && input.path_stage.is_early();
-    has_only_early_profiles || is_file_of_early_stage || !entries(finding, document).any(is_login)
+    let is_file_of_early_stage = !is_source_code(client.source().name()) && input.path_stage.is_early();
+    has_only_early_profiles || is_file_of_early_stage || !entries(finding, client).any(is_login)
 }
 
 /// Whether the finding involves a fallback value in code, which applies only if nothing else supplies the
 /// value.
 pub(super) fn value_is_a_fallback(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let mut settings = entries(finding, input.document).filter_map(|entry| entry.setting());
+    let mut settings = entries(finding, input.client).filter_map(|entry| entry.setting());
     settings.any(|setting| setting.variation == Some(BranchVariation::Fallback))
 }
 
 /// Whether the finding combines settings from branches of a template that exclude each other.
 pub(super) fn mixes_exclusive_branches(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let tested = tested_keys(finding).filter_map(|key| input.document.last(key.name()));
+    let tested = tested_keys(finding).filter_map(|key| input.client.last(key.name()));
     let is_read =
         |entry: &ClientEntry<'_>| input.views.iter().any(|view| view.key_for_entry(entry.index).is_some());
-    let mut involved = entries(finding, input.document).chain(tested).filter(is_read);
+    let mut involved = entries(finding, input.client).chain(tested).filter(is_read);
     involved.next().is_some_and(|first| involved.any(|other| are_exclusive(first, other)))
 }
 
@@ -536,10 +533,10 @@ pub(super) fn mixes_exclusive_branches(input: &RuleInput<'_>, finding: &Finding)
 /// often for local development, and the branch for production.
 pub(super) fn mixes_fallback_and_branch_values(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let has = |variation| {
-        let mut settings = entries(finding, input.document).filter_map(|entry| entry.setting());
+        let mut settings = entries(finding, input.client).filter_map(|entry| entry.setting());
         settings.any(|setting| setting.variation == Some(variation))
     };
-    input.document.layered().is_some() && has(BranchVariation::Fallback) && has(BranchVariation::Branch)
+    input.client.layered().is_some() && has(BranchVariation::Fallback) && has(BranchVariation::Branch)
 }
 
 /// Whether a finding assumes that listeners read their own application's records, but its code sends only to
@@ -549,15 +546,15 @@ pub(super) fn pair_uses_different_topics(
     other: &RuleInput<'_>,
     finding: &Finding,
 ) -> bool {
-    let Some(consumer) = subject.document.layered() else { return false };
-    let Some(producer) = other.document.layered() else { return false };
+    let Some(consumer) = subject.client.layered() else { return false };
+    let Some(producer) = other.client.layered() else { return false };
 
     // A binding's topic is not in the code.
     let is_binding = producer.name.is_some() && producer.code.call.is_none();
     finding.rule == rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
         && consumer.code.reads_only_external_topics
         && consumer.application.id == producer.application.id
-        && Host::of(other.document) == Some(Host::Spring)
+        && Host::of(other.client) == Some(Host::Spring)
         && !is_binding
 }
 
@@ -569,7 +566,7 @@ pub(super) fn pair_depends_on_overridable_default(
     finding: &Finding,
 ) -> bool {
     let is_built_by_framework =
-        subject.is_application() && subject.is_in_use() && !subject.document.has_external_settings();
+        subject.is_application() && subject.is_in_use() && !subject.client.has_external_settings();
     !is_built_by_framework
         && (subject.completeness.is_snippet() || other.completeness.is_snippet())
         && depends_on_absent_key(finding, |key| subject.sets_key(key) || other.sets_key(key))

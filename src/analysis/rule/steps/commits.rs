@@ -54,8 +54,8 @@ pub(super) fn is_created_by_factory_call(client: &LayeredClient) -> bool {
     client.name.as_ref().is_some_and(|name| name.ends_with("createConsumer"))
 }
 
-pub(super) fn has_manual_ack_mode(document: &Client) -> bool {
-    document.last(ACK_MODE).is_some_and(is_manual_ack_mode)
+pub(super) fn has_manual_ack_mode(client: &Client) -> bool {
+    client.last(ACK_MODE).is_some_and(is_manual_ack_mode)
 }
 
 pub(crate) fn is_manual_ack_mode(mode: ClientEntry<'_>) -> bool {

@@ -63,7 +63,7 @@ fn changes(correction: &Correction, config: &ClientConfig<'_>, releases: Version
     let mut clients = releases.iter().flat_map(|release| config.resolve_known_settings(None, release));
     match correction.effect {
         Effect::AutoCommitOff => clients.any(|client| !has_auto_commit_off(&client)),
-        Effect::ManualAckMode => !has_manual_ack_mode(config.document),
+        Effect::ManualAckMode => !has_manual_ack_mode(config.client),
         Effect::TransactionalId => clients.any(|client| !has_transactional_id(&client)),
         Effect::ExactlyOnce => clients.any(|ResolvedClient { effective, .. }| {
             effective.role == Role::Producer && effective.guarantees.transactional != Some(true)

@@ -76,10 +76,10 @@ impl<'a> ReaderFindings<'a> {
     }
 
     fn describe(&self, writer: Writer<'_>) -> &'static str {
-        let document = writer.id.document(&self.inventory.files);
+        let client = writer.id.client(&self.inventory.files);
         if writer.is_by_window {
             "a producer with a saved transaction window"
-        } else if writer.row.inner.is_some() || Host::of(document) == Some(Host::Flink) {
+        } else if writer.row.inner.is_some() || Host::of(client) == Some(Host::Flink) {
             "an application that writes in transactions"
         } else {
             "a producer with a transactional.id"
@@ -88,14 +88,14 @@ impl<'a> ReaderFindings<'a> {
 
     /// Adds the line that makes the writer transactional, or else the writer's own place, as a related location.
     fn point_to_writer(&self, finding: &mut Finding, writer: Writer<'_>) {
-        let document = writer.id.document(&self.inventory.files);
+        let configured = writer.id.client(&self.inventory.files);
         let participants = self.writer_test.participants(writer.id);
         let index = writer.row.releases.newest().and_then(|release| {
             participants[0].resolve(release, |_, client| Some(client.entry(key::TRANSACTIONAL_ID)?.index))?
         });
-        let entry = index.map(|index| document.entry(index)).filter(|entry| !entry.span().is_empty());
+        let entry = index.map(|index| configured.entry(index)).filter(|entry| !entry.span().is_empty());
         // The baseline entry of a plain pair has the keys of both clients.
-        if document.is_whole_file() && writer.row.inner.is_none() {
+        if configured.is_whole_file() && writer.row.inner.is_none() {
             finding.keys.extend(entry.map(|entry| entry.key.into()));
         }
         let file = FileId(writer.id.file);
@@ -115,7 +115,7 @@ impl<'a> ReaderFindings<'a> {
     /// line there fixes them all.
     fn move_defaults_to_base_environment(&mut self) {
         let is_base = |id: &&ClientId| {
-            let part = id.document(&self.inventory.files);
+            let part = id.client(&self.inventory.files);
             part.profile().is_none() && part.identity().container.is_none()
         };
         for clients in self.with_default.values() {
@@ -136,7 +136,7 @@ impl<'a> ReaderFindings<'a> {
         let files = &self.inventory.files;
         let mut repeats = Vec::new();
         for (id, in_code) in &self.by_client {
-            let part = id.document(files);
+            let part = id.client(files);
             let Some(client) = part.layered().filter(|client| client.code.call.is_some()) else { continue };
             let layers = client.layers.iter().filter_map(|layer| layer.document.as_ref());
             let loaded_files = layers.filter_map(|layer| self.inventory.index_of(layer.source()));

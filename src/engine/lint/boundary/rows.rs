@@ -75,7 +75,7 @@ impl<'a> WriterTest<'a> {
         file: &LoadedFile,
         producers: &[&'r ListedClient],
     ) -> Vec<Writer<'r>> {
-        let source = file.document.source();
+        let source = file.parsed.source();
         let has_no_id =
             |row: &ListedClient| row.has_guarantee(DeliveryGuarantee::Transactional) == Some(false);
         let in_code: Vec<_> = producers.iter().filter(|row| row.call.is_some()).collect();
@@ -87,7 +87,7 @@ impl<'a> WriterTest<'a> {
         for &row in producers {
             let Some(id) = clients_of(row, self.inventory).next() else { continue };
             let producer = &self.participants(id)[0];
-            let is_of_plain_file = match producer.document.layered() {
+            let is_of_plain_file = match producer.configured.layered() {
                 Some(client) if row.call.is_some() => !has_no_id(row) && client.loads(source.name()),
                 _ => producer.has_plain_files(),
             };
@@ -99,13 +99,13 @@ impl<'a> WriterTest<'a> {
     }
 
     fn is_writer(&self, id: ClientId, row: &ListedClient) -> bool {
-        is_writer(row, id.document(&self.inventory.files), || self.participants(id))
+        is_writer(row, id.client(&self.inventory.files), || self.participants(id))
     }
 
     /// Returns the producer or its framework, and then the worker of a connector.
     pub(super) fn participants(&self, id: ClientId) -> Vec<Participant> {
         let files = &self.inventory.files;
-        let config = |id: ClientId| (Arc::clone(&files[id.file].task), id.document(files).clone());
+        let config = |id: ClientId| (Arc::clone(&files[id.file].task), id.client(files).clone());
         let worker = self.workers.get(&id).copied().map(config);
         participants_of(&files[id.file].client(id).classification.roles(), &config(id), worker.as_ref())
     }

@@ -68,7 +68,7 @@ impl BaseReleases {
     pub fn old_and_new_releases(
         &self,
         task: &Task,
-        document: &ParsedFile,
+        parsed: &ParsedFile,
     ) -> Result<[ReleaseSelection; 2], Error> {
         let now = absolute_path(&task.input, &self.working_dir);
         let previous = self.renamed.get(&now).unwrap_or(&now);
@@ -79,7 +79,7 @@ impl BaseReleases {
 
         let declared = [
             old.map(|old| applied.releases_for_file(&read(old))),
-            Some(task.applied.releases_for_file(document)),
+            Some(task.applied.releases_for_file(parsed)),
         ];
         Ok(match declared {
             [Some(previous), Some(now)]

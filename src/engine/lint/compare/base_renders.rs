@@ -176,7 +176,7 @@ fn add_finding(mut finding: Finding, run: &mut Run) {
     }
     selection.adjust(&mut finding);
     let (reported, suppressed) =
-        suppress::silence(run.report.file(finding.file).document.document(), finding.file, vec![finding]);
+        suppress::silence(run.report.file(finding.file).parsed.document(), finding.file, vec![finding]);
     run.report
         .findings
         .extend(reported.into_iter().filter(|new| !run.report.findings.contains(new)).collect::<Vec<_>>());

@@ -218,7 +218,7 @@ fn check_removed_applications(
 
     let mut removed = BTreeMap::<_, BTreeSet<_>>::new();
     let mut empty_files = Vec::new();
-    for part in old.pass.run.report.files.iter().flat_map(|file| file.document.parts()) {
+    for part in old.pass.run.report.files.iter().flat_map(|file| file.parsed.parts()) {
         let Some(client) = part.layered() else { continue };
         let Some(name) = &client.application.served_name else { continue };
         let service = &part.identity().service;

@@ -137,11 +137,11 @@ impl<'a> LossReport<'a> {
     /// Returns the own file of a declared client in which the change adds or edits an `ignore-file` comment for losses.
     pub(super) fn file_accepting_losses(&self, row: &ListedClient, old: &OldFiles<'_>) -> Option<FileId> {
         let accepts = |file: &FileId| {
-            let document = &self.pass.run.report.file(*file).document;
+            let parsed = &self.pass.run.report.file(*file).parsed;
             let expired =
-                expired_comments(document.source(), suppress::loss_comments(document.document()), old, &[]);
+                expired_comments(parsed.source(), suppress::loss_comments(parsed.document()), old, &[]);
             let loss = vec![any_loss_in(*file)];
-            let (reported, _) = suppress::silence_except(document.document(), *file, loss, &expired.comments);
+            let (reported, _) = suppress::silence_except(parsed.document(), *file, loss, &expired.comments);
             reported.is_empty()
         };
         let own_files = row.declared.iter().flat_map(|client| client.own_files().rev());
@@ -204,11 +204,11 @@ impl<'a> LossReport<'a> {
     /// Returns the first setting or statement from a line on, or else the last one before. A comment can go above it.
     pub(super) fn place_near(&mut self, name: &str, line: usize) -> Option<(FileId, Option<Span>)> {
         let file = self.file(name)?;
-        let document = &self.pass.run.report.file(file).document;
-        let source = document.source();
+        let parsed = &self.pass.run.report.file(file).parsed;
+        let source = parsed.source();
         let span = (line..=source.line_count()).chain((1..line).rev()).find_map(|line| {
             if !is_source_code(source.file_name()) {
-                return document.document().entry_on(line).map(|entry| entry.span());
+                return parsed.document().entry_on(line).map(|entry| entry.span());
             }
             // Blank lines and comments are skipped.
             let span = source.line_span(line)?;
@@ -273,7 +273,7 @@ impl<'a> LossReport<'a> {
         let file = self.pass.run.report.file(finding.file);
         if file.allows_comments {
             finding.advice.exception =
-                Some(suppress::describe_comment(file.document.document(), finding.span, &[finding.rule]));
+                Some(suppress::describe_comment(file.parsed.document(), finding.span, &[finding.rule]));
         }
         self.add_with_own_help(finding, rows);
     }
@@ -306,16 +306,12 @@ impl<'a> LossReport<'a> {
 
         for (id, task) in run.tasks.with_ids() {
             let of_file = FindingSettings::of_file(task);
-            let document = Arc::clone(&run.report.file(id).document);
+            let file = Arc::clone(&run.report.file(id).parsed);
             let mut losses = by_file.remove(&id).unwrap_or_default();
 
             // A comment that the base already had excuses nothing. It is reported once its file changes.
-            let expired = expired_comments(
-                document.source(),
-                suppress::loss_comments(document.document()),
-                old,
-                &removed,
-            );
+            let expired =
+                expired_comments(file.source(), suppress::loss_comments(file.document()), old, &removed);
             if expired.is_file_changed {
                 losses.extend(expired.comments.iter().map(|span| (unneeded_comment(id, *span), None)));
             }
@@ -341,20 +337,16 @@ impl<'a> LossReport<'a> {
             let (moves, others): (Vec<_>, Vec<_>) =
                 findings.into_iter().partition(|finding| finding.rule == rule_id::CLIENT_RELEASE_UNKNOWN);
             let (mut reported, mut suppressed) =
-                suppress::silence_except(document.document(), id, others, &expired.comments);
+                suppress::silence_except(file.document(), id, others, &expired.comments);
             if !moves.is_empty() {
-                let old_comments = expired_comments(
-                    document.source(),
-                    suppress::all_comments(document.document()),
-                    old,
-                    &removed,
-                );
+                let old_comments =
+                    expired_comments(file.source(), suppress::all_comments(file.document()), old, &removed);
                 let (moves, accepted_moves) =
-                    suppress::silence_except(document.document(), id, moves, &old_comments.comments);
+                    suppress::silence_except(file.document(), id, moves, &old_comments.comments);
                 reported.extend(moves);
                 suppressed.extend(accepted_moves);
             }
-            let accepted = newly_accepted((id, document.document()), &run.report.suppressed, old, &removed);
+            let accepted = newly_accepted((id, file.document()), &run.report.suppressed, old, &removed);
             run.report.suppressed.extend(suppressed);
 
             // A new comment for another rule also excuses the losses that the same setting causes.

@@ -20,15 +20,15 @@ pub(super) fn void_new_placeholders(report: &mut Report, bases: &[OldFiles<'_>])
 
     let removed: Vec<_> = bases.iter().map(|base| base.removed_from(report)).collect();
     for (file, findings) in by_file {
-        let document = &report.file(file).document;
-        let mut new_comments = suppress::placeholder_comments(document.document());
+        let parsed = &report.file(file).parsed;
+        let mut new_comments = suppress::placeholder_comments(parsed.document());
         for (base, removed) in bases.iter().zip(&removed) {
-            let stored = expired_comments(document.source(), new_comments.clone(), base, removed).comments;
+            let stored = expired_comments(parsed.source(), new_comments.clone(), base, removed).comments;
             new_comments.retain(|comment| !stored.contains(comment));
         }
 
         let (reported, suppressed) =
-            suppress::silence_except(document.document(), file, findings, &new_comments);
+            suppress::silence_except(parsed.document(), file, findings, &new_comments);
         report.suppressed.extend(suppressed);
         report.reinstate(reported, "if this is intended, replace REASON in its comment with your reason");
     }

@@ -76,8 +76,8 @@ impl<'a> ReleaseTrials<'a> {
         let Self { run, context, results } = self;
         let findings = results.entry((&client.path, releases)).or_insert_with(|| {
             let (id, task) = run.tasks.with_ids().find(|(_, task)| task.input.shown == client.path)?;
-            let document = &run.report.files[id].document;
-            let file = File { id, parsed: document, classification: &task.classify(document) };
+            let parsed = &run.report.files[id].parsed;
+            let file = File { id, parsed, classification: &task.classify(parsed) };
             Some(context.findings_by_client(task, &file, releases))
         });
         findings.as_ref().is_some_and(|findings| findings.has_rule(client.part, finding.rule))

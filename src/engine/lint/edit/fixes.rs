@@ -124,7 +124,7 @@ fn apply_until_stable(
         for (id, file) in pass.run.report.files.with_ids() {
             let name = file.source().name();
             if let Some(FileChange { file: fixed, .. }) = changes.get_mut(name) {
-                fixed.after = Arc::clone(&file.document);
+                fixed.after = Arc::clone(&file.parsed);
             }
             if request.inputs.binary_search_by(|input| input.shown.as_str().cmp(name)).is_ok() {
                 pass.requested.insert(id);
@@ -205,7 +205,7 @@ fn apply_round(
         let mut count = round.applied.len();
 
         for (file, bytes) in round.changed {
-            let before = Arc::clone(&report.file(file).document);
+            let before = Arc::clone(&report.file(file).parsed);
             let name = before.source().name().to_owned();
             let after = Arc::new(reader::read(Source::new(&name, bytes)));
             let change = changes.entry(name.clone()).or_insert_with(|| FileChange {

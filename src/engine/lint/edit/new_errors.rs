@@ -57,7 +57,7 @@ pub(crate) fn new_findings<'a>(
 
     let mut affected = direct.clone();
     for file in after.files.iter() {
-        let names = || file.document.source_map().into_iter().flat_map(SourceMap::sources).map(Source::name);
+        let names = || file.parsed.source_map().into_iter().flat_map(SourceMap::sources).map(Source::name);
         if let Some(rule) = names().find_map(|name| direct.get(name)) {
             affected.extend(names().map(|name| (name, *rule)));
         }

@@ -37,7 +37,7 @@ impl<'a> Loaders<'a> {
         let parts = report
             .files
             .with_ids()
-            .flat_map(|(id, file)| file.document.parts().iter().map(move |part| (id, part)));
+            .flat_map(|(id, file)| file.parsed.parts().iter().map(move |part| (id, part)));
         let clients = parts.filter_map(|(id, part)| Some((id, part, part.declared()?)));
         let loaded =
             clients.flat_map(|loader @ (.., client)| client.sources().map(move |file| (file.name(), loader)));
@@ -106,7 +106,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
     let mut copies = BTreeMap::<_, BTreeMap<_, _>>::new();
     for finding in report.findings.iter().filter(|finding| Rule::reports_requirement(finding.rule)) {
         let Some(line) =
-            finding.span.and_then(|span| report.file(finding.file).document.document().entry_at(span.start))
+            finding.span.and_then(|span| report.file(finding.file).parsed.document().entry_at(span.start))
         else {
             continue;
         };
@@ -136,10 +136,10 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
         let source = report.file(file).source();
         let append = |text: Source, line: &Entry<'_>| {
             let (key, value) = (line.key, line.known_value()?);
-            let document = reader::read(text.clone());
-            let change = document
+            let parsed = reader::read(text.clone());
+            let change = parsed
                 .document()
-                .with_entry(document.document().entries().last(), NewEntry { key, value, because: "" })?;
+                .with_entry(parsed.document().entries().last(), NewEntry { key, value, because: "" })?;
             Some(Source::new(text.name(), apply_edits(&text, &[Edit::of(file, change)])?))
         };
         let Some(after) = lines.values().try_fold(source.clone(), append) else { continue };

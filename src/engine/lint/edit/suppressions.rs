@@ -25,7 +25,7 @@ use crate::{
 /// The findings of one file, and the comments that should suppress them.
 struct Plan<'a> {
     id: FileId,
-    document: &'a ParsedFile,
+    parsed: &'a ParsedFile,
     findings: Vec<Finding>,
     edits: Vec<Edit>,
     /// Whether the planned edits passed verification together, and not only in parts.
@@ -58,11 +58,11 @@ pub(crate) fn add_suppressions(
         findings_to_comment(&run.report).into_iter().filter(|finding| requested.contains(&finding.file));
     let by_file = run.report.group_by_file(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
-        let document = &run.report.file(id).document;
+        let file = &run.report.file(id).parsed;
         let comments = run.report.suppression_edits(id, &findings, reason);
-        let is_verified = are_harmless(document, &comments);
-        let edits = if is_verified { comments } else { harmless_parts(document, &comments) };
-        Plan { id, document, findings, edits, is_verified }
+        let is_verified = are_harmless(file, &comments);
+        let edits = if is_verified { comments } else { harmless_parts(file, &comments) };
+        Plan { id, parsed: file, findings, edits, is_verified }
     };
     let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
 
@@ -88,7 +88,7 @@ pub(crate) fn add_suppressions(
 
     let mut changed = Vec::new();
     for mut plan in plans {
-        let source = plan.document.source();
+        let source = plan.parsed.source();
         let count = plan.take_unsuppressed_findings(&remaining).len();
 
         // Plan again, for only the findings that the comments suppressed in the trial run.
@@ -112,7 +112,7 @@ pub(crate) fn add_suppressions(
             if !plan.is_verified || plan.edits != verified {
                 let side_effect =
                     |error| Error::Write { path: source.name().into(), error: io::Error::other(error) };
-                verify_comments(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
+                verify_comments(plan.parsed, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
                     .map_err(side_effect)?;
             }
             write(&run.tasks[plan.id].input, source, &after)?;
@@ -136,18 +136,18 @@ pub(crate) fn reject_if_forbidden(run: &Run, request: &FileRequest) -> Result<()
     Err(ProjectError { place: project.layers[0].shown.to_string(), message }.into())
 }
 
-fn are_harmless(document: &ParsedFile, edits: &[Edit]) -> bool {
-    let source = document.source();
+fn are_harmless(file: &ParsedFile, edits: &[Edit]) -> bool {
+    let source = file.source();
     apply_edits(source, edits).is_some_and(|bytes| {
         let after = reader::read(Source::new(source.name(), bytes));
-        verify_comments(document, &after, &Vec::from_iter(edits)).is_ok()
+        verify_comments(file, &after, &Vec::from_iter(edits)).is_ok()
     })
 }
 
 /// Halves a list of comments that fails verification, and returns the parts that pass.
-fn harmless_parts(document: &ParsedFile, edits: &[Edit]) -> Vec<Edit> {
+fn harmless_parts(file: &ParsedFile, edits: &[Edit]) -> Vec<Edit> {
     let keep = |half: &[Edit]| {
-        if are_harmless(document, half) { half.to_vec() } else { harmless_parts(document, half) }
+        if are_harmless(file, half) { half.to_vec() } else { harmless_parts(file, half) }
     };
     match edits.split_at(edits.len() / 2) {
         ([], _) => Vec::new(),
@@ -164,13 +164,13 @@ fn finding_key<'a>(finding: &Finding, report: &'a Report) -> FindingKey<'a> {
 
 impl Plan<'_> {
     fn edited_source(&self) -> Option<Source> {
-        let source = self.document.source();
+        let source = self.parsed.source();
         Some(Source::new(source.name(), apply_edits(source, &self.edits)?))
     }
 
     /// Removes from the plan the findings that are still reported after the comments are added, and returns them.
     fn take_unsuppressed_findings(&mut self, remaining: &HashSet<FindingKey<'_>>) -> Vec<Finding> {
-        let source = self.document.source();
+        let source = self.parsed.source();
         self.edits.sort_by_key(|edit| edit.span.start);
         let mut inserted = vec![0];
         for edit in &self.edits {

@@ -23,9 +23,9 @@ use crate::{
     },
 };
 
-/// Returns the document with its non-Java clients attached as parts, or `None` if it has none.
+/// Returns the file with its non-Java clients attached as parts, or `None` if it has none.
 pub(super) fn assign_families(
-    document: &ParsedFile,
+    file: &ParsedFile,
     task: &Task,
     lookup: &Lookup,
     files: &Files,
@@ -38,7 +38,7 @@ pub(super) fn assign_families(
         if lookup.isolated {
             return None;
         }
-        let path = files.path(document.source());
+        let path = files.path(file.source());
         release_of(library, applied.built_file(&path).parent()?, files)
     };
 
@@ -61,13 +61,13 @@ pub(super) fn assign_families(
     };
 
     // In source code, the import determines the family.
-    if document.non_java_clients().next().is_some() {
+    if file.non_java_clients().next().is_some() {
         let mut clients: Vec<LayeredClient> =
-            document.parts().iter().filter_map(Client::layered).cloned().collect();
+            file.parts().iter().filter_map(Client::layered).cloned().collect();
         for client in &mut clients {
             finish(client);
         }
-        return Some(attach(document.with_parts(Vec::new()), clients));
+        return Some(attach(file.with_parts(Vec::new()), clients));
     }
 
     if applied.library != FileLibrary::ByContents {
@@ -86,7 +86,7 @@ pub(super) fn assign_families(
         uses_java: applied.client_from != ReleaseOrigin::Nobody,
         uses_librdkafka: &|| detect(ClientLibrary::Librdkafka).is_some(),
     };
-    hints.apply(document, finish)
+    hints.apply(file, finish)
 }
 
 fn choose_release(

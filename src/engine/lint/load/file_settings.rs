@@ -21,7 +21,7 @@ use crate::{
 /// A file with the clients that are listed under it.
 pub(super) struct NewFile<'a> {
     pub(super) input: &'a Input,
-    pub(super) document: &'a ParsedFile,
+    pub(super) parsed: &'a ParsedFile,
     pub(super) classification: &'a Classification,
     pub(super) is_requested: bool,
 }
@@ -34,8 +34,8 @@ impl NewFile<'_> {
         files: &Files,
         notices: &mut dyn Notices,
     ) -> Result<Arc<FileSettings>, Error> {
-        let Self { input, document, classification, is_requested } = *self;
-        let mut applied = match settings_of_declared_clients(document, lookup, files, notices)? {
+        let Self { input, parsed, classification, is_requested } = *self;
+        let mut applied = match settings_of_declared_clients(parsed, lookup, files, notices)? {
             Some(applied) => applied,
             None => lookup.settings_for(input, notices)?,
         };
@@ -44,7 +44,7 @@ impl NewFile<'_> {
             Arc::make_mut(&mut applied).role = None;
         }
         if matches!(applied.role_in_pipeline(), Some(Role::Producer | Role::Consumer))
-            && is_framework_file(document, classification)
+            && is_framework_file(parsed, classification)
         {
             // The pipeline only selects some of the clients that the framework creates.
             Arc::make_mut(&mut applied).remove_role();
@@ -57,44 +57,44 @@ impl NewFile<'_> {
                 lookup.decide_release(&applied.settings, &applied.project, file, &clues, notices)?;
             Arc::make_mut(&mut applied).set_release(release);
         }
-        let library = library_of(document, classification, &applied, lookup, files);
+        let library = library_of(parsed, classification, &applied, lookup, files);
         if library != applied.library {
             Arc::make_mut(&mut applied).library = library;
         }
-        if classification.kind.is_client() && may_configure_streams(document.whole(), files) {
+        if classification.kind.is_client() && may_configure_streams(parsed.whole(), files) {
             Arc::make_mut(&mut applied).build.uses_streams = true;
         }
         Ok(applied)
     }
 
     fn release_clues(&self, files: &Files) -> ReleaseClues {
-        let Self { document, classification, .. } = *self;
-        let parts = document.parts();
+        let Self { parsed: file, classification, .. } = *self;
+        let parts = file.parts();
         let undeclared = parts
             .iter()
             .filter(|part| part.release().is_none() && part.client_kind() != Some(ClientKind::Broker));
         let modules = undeclared.map(|part| part.layered()?.deployment.module.clone());
 
         ReleaseClues {
-            runs_outside_application: runs_outside_application(document, classification)
-                || runs_on_connector_of_cluster(document, files),
+            runs_outside_application: runs_outside_application(file, classification)
+                || runs_on_connector_of_cluster(file, files),
             has_only_brokers: classification.kind.role() == Some(Role::Broker),
             implied: parts.iter().filter_map(|part| part.layered()?.code.implied_release).max(),
             deployed_modules: modules.collect::<Option<_>>().unwrap_or_default(),
-            is_logged: logs::has_started_client(document),
+            is_logged: logs::has_started_client(file),
         }
     }
 }
 
-/// Returns the settings of the declared clients whose last own file is `document`, if there are any. They are checked
+/// Returns the settings of the declared clients whose last own file is `file`, if there are any. They are checked
 /// together, so only the own files that all of them load count.
 fn settings_of_declared_clients(
-    document: &ParsedFile,
+    parsed: &ParsedFile,
     lookup: &Lookup,
     files: &Files,
     notices: &mut dyn Notices,
 ) -> Result<Option<Arc<FileSettings>>, Error> {
-    let clients: Vec<&DeclaredClient> = document.parts().iter().filter_map(Client::declared).collect();
+    let clients: Vec<&DeclaredClient> = parsed.parts().iter().filter_map(Client::declared).collect();
     let Some(first) = clients.first() else { return Ok(None) };
     let common = first
         .own_files()
@@ -104,11 +104,11 @@ fn settings_of_declared_clients(
 }
 
 /// Whether a file configures only Connect workers, connectors or containerised brokers.
-fn runs_outside_application(document: &ParsedFile, classification: &Classification) -> bool {
+fn runs_outside_application(file: &ParsedFile, classification: &Classification) -> bool {
     classification.is_checked()
         && classification.roles().iter().all(|role| match role {
             Role::Connector | Role::ConnectWorker => true,
-            Role::Broker => !document.parts().is_empty(),
+            Role::Broker => !file.parts().is_empty(),
             _ => false,
         })
 }

@@ -30,20 +30,20 @@ pub(super) fn add_bases(
     cache: &Files,
 ) {
     let candidates = files.iter().enumerate().filter(|(_, file)| {
-        may_be_fragment(file, lookup) && !loaded_by_code.contains(file.document.source().name())
+        may_be_fragment(file, lookup) && !loaded_by_code.contains(file.parsed.source().name())
     });
     let found =
         parallel::map(candidates.collect(), |(index, file)| Some((index, bases_of(file, lookup, cache)?)));
 
     for (index, bases) in found.into_iter().flatten() {
-        Arc::make_mut(&mut files[index].document).set_bases(bases);
+        Arc::make_mut(&mut files[index].parsed).set_bases(bases);
     }
 }
 
 fn may_be_fragment(file: &LoadedFile, lookup: &Lookup) -> bool {
     // An open client already has no guarantee from a default.
     let [client] = file.parts() else { return false };
-    file.document.syntax() == Syntax::Properties
+    file.parsed.syntax() == Syntax::Properties
         && file.role_in_any_library(0).is_some_and(|role| can_be_layered(Kind::Role(role)))
         && !client.layered().is_some_and(|client| client.is_open() || client.has_code())
         && !file.is_claimed
@@ -62,8 +62,8 @@ fn bases_of(file: &LoadedFile, lookup: &Lookup, cache: &Files) -> Option<Bases> 
         return None;
     }
 
-    let path = cache.path(file.document.source());
-    let has_own_address = has_address(file.document.whole());
+    let path = cache.path(file.parsed.source());
+    let has_own_address = has_address(file.parsed.whole());
     let mut bases = Vec::new();
     for possible in possible_bases(&path, file.task.applied.project.root(&lookup.here), cache) {
         // Outside shared directories, two files with an address are two whole configurations.
@@ -77,7 +77,7 @@ fn bases_of(file: &LoadedFile, lookup: &Lookup, cache: &Files) -> Option<Bases> 
         return None;
     }
 
-    let own = file.document.document();
+    let own = file.parsed.document();
     let layers = bases.iter().map(|base| (base.document(), false)).chain([(own, true)]);
     let whole = stack_files(layers, own, file.role_in_any_library(0), false);
     // A base may show that the client is not Java's.
@@ -96,12 +96,12 @@ fn bases_of(file: &LoadedFile, lookup: &Lookup, cache: &Files) -> Option<Bases> 
 fn read_base(path: &Path, cache: &Files) -> Option<Arc<ParsedFile>> {
     struct Base(Option<Arc<ParsedFile>>);
     let read = || {
-        let document = cache.parsed(path).ok()?;
-        let kind = classify(&document).kind;
-        let is_plain = document.syntax() == Syntax::Properties && document.parts().is_empty();
+        let file = cache.parsed(path).ok()?;
+        let kind = classify(&file).kind;
+        let is_plain = file.syntax() == Syntax::Properties && file.parts().is_empty();
         // A few tuning keys, or those of librdkafka, do not make a file a client by itself.
         let is_for_client = can_be_layered(kind) || kind.role().is_none();
-        (is_plain && is_for_client && !cache.project().is_excluded_or_test(path)).then_some(document)
+        (is_plain && is_for_client && !cache.project().is_excluded_or_test(path)).then_some(file)
     };
     cache.cached(path, || Base(read())).0.clone()
 }

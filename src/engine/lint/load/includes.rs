@@ -9,31 +9,31 @@ use crate::{
     },
 };
 
-/// Returns the document with an open layer on each client that includes a file without being declared to load it.
-pub(super) fn open_includes(document: &ParsedFile, files: &Files) -> Option<ParsedFile> {
+/// Returns the file with an open layer on each client that includes a file without being declared to load it.
+pub(super) fn open_includes(file: &ParsedFile, files: &Files) -> Option<ParsedFile> {
     let is_plain = |part: &Client| {
         !part.is_part()
             || part.layered().is_some_and(|client| !client.has_code() && part.source_kind().is_none())
     };
-    let parts = document.clients();
-    if document.syntax() != Syntax::Properties || !parts.iter().all(is_plain) {
+    let parts = file.clients();
+    if file.syntax() != Syntax::Properties || !parts.iter().all(is_plain) {
         return None;
     }
 
-    let layers: Vec<_> = parts.iter().map(|part| unread_include(part, document, files)).collect();
+    let layers: Vec<_> = parts.iter().map(|part| unread_include(part, file, files)).collect();
     if layers.iter().all(Option::is_none) {
         return None;
     }
 
     let clients = parts.iter().zip(layers).map(|(part, layer)| {
         let mut client = part.layered().cloned().unwrap_or_else(|| {
-            LayeredClient::of_files(document.document(), vec![ClientLayer::of(document.document())])
+            LayeredClient::of_files(file.document(), vec![ClientLayer::of(file.document())])
         });
         // Loaders differ in whether the included file or the including one wins.
         client.layers.extend(layer);
         client
     });
-    Some(attach(document.with_parts(Vec::new()), clients.collect()))
+    Some(attach(file.with_parts(Vec::new()), clients.collect()))
 }
 
 fn unread_include(part: &Client, file: &ParsedFile, files: &Files) -> Option<ClientLayer> {
@@ -42,7 +42,7 @@ fn unread_include(part: &Client, file: &ParsedFile, files: &Files) -> Option<Cli
     let loaded: Vec<_> = paths.iter().filter_map(|path| files.parsed(path).ok()).collect();
 
     let entries =
-        loaded.iter().flat_map(|document| document.document().entries()).chain(file.document().entries());
+        loaded.iter().flat_map(|parsed| parsed.document().entries()).chain(file.document().entries());
     let line = entries.filter(|entry| entry.key == "include").find(|entry| {
         let including = files.path(entry.source());
         let is_declared = |name: &str| {

@@ -99,7 +99,7 @@ impl Inventory {
         // Add the inputs of the renders, so that findings can point at their lines.
         inventory.render_inputs =
             super::rendering::sources::add(&mut inventory.files, &inventory.renders, request, &files)?;
-        let names = inventory.files.iter().map(|file| file.document.source().name().to_owned());
+        let names = inventory.files.iter().map(|file| file.parsed.source().name().to_owned());
         inventory.by_name.extend(names.zip(0..));
 
         super::rendering::gaps::mark_ambiguous_workers(
@@ -266,9 +266,9 @@ impl Inventory {
 
         // Dropping a file moves those after it, so each kept file gets its index again.
         for file in self.files.split_off(first_searched) {
-            let source = file.document.source();
+            let source = file.parsed.source();
             let is_needed = file.has_clients()
-                || !file.document.gaps().is_empty()
+                || !file.parsed.gaps().is_empty()
                 || named.contains(&self.cache.path(source));
             if is_needed {
                 self.by_name.insert(source.name().into(), self.files.len());
@@ -288,7 +288,7 @@ impl Inventory {
         for file in &mut self.files {
             if file.interest == Interest::Related
                 && !file.has_clients()
-                && paths.binary_search(&self.cache.path(file.document.source())).is_ok()
+                && paths.binary_search(&self.cache.path(file.parsed.source())).is_ok()
             {
                 file.interest = Interest::Requested;
                 file.affected.fill(true);
@@ -310,14 +310,14 @@ impl Inventory {
         }
 
         let interest = if request.covers(path) { Interest::Requested } else { Interest::Related };
-        let document = Arc::new(ParsedFile::from(unparsed_document(&source, Syntax::Properties)));
-        let classification = Classification { kind: Kind::NotKafka, ..classify(&document) };
+        let file = Arc::new(ParsedFile::from(unparsed_document(&source, Syntax::Properties)));
+        let classification = Classification { kind: Kind::NotKafka, ..classify(&file) };
         let parsed = ParsedInput {
             input,
             interest,
             is_claimed: false,
             has_only_evidence: true,
-            document,
+            parsed: file,
             classification,
         };
         self.add(Ok(Some(Box::new(parsed))), request, notices)
@@ -361,7 +361,7 @@ impl Inventory {
     pub(crate) fn dependents(&self) -> HashMap<usize, Vec<usize>> {
         let mut dependents: HashMap<usize, Vec<usize>> = HashMap::new();
         for (index, file) in self.files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
-            let sources = file.document.source_map().into_iter().flat_map(SourceMap::sources).skip(1);
+            let sources = file.parsed.source_map().into_iter().flat_map(SourceMap::sources).skip(1);
             for contributor in sources.filter_map(|source| self.index_of(source)) {
                 dependents.entry(contributor).or_default().push(index);
             }
@@ -369,7 +369,7 @@ impl Inventory {
 
         // A rendered file, and whatever uses it, also depends on the inputs that it replaces.
         for (index, file) in self.files.iter().enumerate() {
-            let Some(rendered) = self.renders.file(file.document.source()) else { continue };
+            let Some(rendered) = self.renders.file(file.parsed.source()) else { continue };
             let readers: Vec<usize> =
                 dependents.get(&index).into_iter().flatten().copied().chain([index]).collect();
             let inputs = rendered.render.inputs.iter().filter(|path| self.renders.replaced.contains(*path));
@@ -437,57 +437,57 @@ impl Inventory {
                 return Ok(());
             }
         };
-        let ParsedInput { input, interest, is_claimed, mut document, mut classification, .. } = *parsed;
+        let ParsedInput { input, interest, is_claimed, mut parsed, mut classification, .. } = *parsed;
 
         let is_requested = interest == Interest::Requested;
-        let parsed =
-            NewFile { input: &input, document: &document, classification: &classification, is_requested };
-        let applied = parsed.settings(&request.lookup, &self.cache, notices)?;
+        let new_file =
+            NewFile { input: &input, parsed: &parsed, classification: &classification, is_requested };
+        let applied = new_file.settings(&request.lookup, &self.cache, notices)?;
         let task = Arc::new(Task { input, applied });
 
         // A layer only gives settings to the clients of other files.
-        let is_layer = is_claimed && document.parts().is_empty();
+        let is_layer = is_claimed && parsed.parts().is_empty();
         let assigned =
-            if is_layer { None } else { self.split_into_clients(&document, &classification, &task, request) };
+            if is_layer { None } else { self.split_into_clients(&parsed, &classification, &task, request) };
         if assigned.is_some()
             || task.applied.role.is_some()
-            || task.forces_java_client(&document, &classification)
+            || task.forces_java_client(&parsed, &classification)
         {
-            document = assigned.map_or(document, Arc::new);
-            classification = task.classify(&document);
+            parsed = assigned.map_or(parsed, Arc::new);
+            classification = task.classify(&parsed);
         }
 
         let may_include =
             !is_layer && classification.is_checked() && classification.kind.role() != Some(Role::Broker);
-        if may_include && let Some(opened) = super::includes::open_includes(&document, &self.cache) {
+        if may_include && let Some(opened) = super::includes::open_includes(&parsed, &self.cache) {
             classification = task.classify(&opened);
-            document = Arc::new(opened);
+            parsed = Arc::new(opened);
         }
 
-        self.by_name.insert(document.source().name().into(), self.files.len());
+        self.by_name.insert(parsed.source().name().into(), self.files.len());
         let mut file =
-            LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, document, classification) };
-        file.is_declared = self.declared.contains(file.document.source().name());
+            LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, parsed, classification) };
+        file.is_declared = self.declared.contains(file.parsed.source().name());
         file.affected.fill(is_requested);
         self.files.push(file);
         Ok(())
     }
 
-    /// Returns the document with a part for each non-Java client, or else for each prefix. `None` if it needs no such
+    /// Returns the file with a part for each non-Java client, or else for each prefix. `None` if it needs no such
     /// parts.
     fn split_into_clients(
         &self,
-        document: &ParsedFile,
+        file: &ParsedFile,
         classification: &Classification,
         task: &Task,
         request: &FileRequest,
     ) -> Option<ParsedFile> {
-        if let Some(assigned) = families::assign_families(document, task, &request.lookup, &self.cache) {
+        if let Some(assigned) = families::assign_families(file, task, &request.lookup, &self.cache) {
             return Some(assigned);
         }
 
-        let reaches_client_whole = self.loaded_by_code.contains(document.source().name());
-        split_by_prefix(document, classification, reaches_client_whole)
+        let reaches_client_whole = self.loaded_by_code.contains(file.source().name());
+        split_by_prefix(file, classification, reaches_client_whole)
     }
 
     /// Marks each client in a related file as affected if it takes settings from a requested file, or from one
@@ -499,7 +499,7 @@ impl Inventory {
             }
 
             let is_base = |source| !bases.is_empty() && bases.binary_search(&self.cache.path(source)).is_ok();
-            let is_in_base = is_base(self.files[index].document.source());
+            let is_in_base = is_base(self.files[index].parsed.source());
             let is_requested = |source| {
                 is_base(source)
                     || self.index_of(source).is_some_and(|at| self.files[at].interest == Interest::Requested)

@@ -20,20 +20,20 @@ use crate::{
 
 /// Decides whether the project overrules the keys of a file.
 pub(super) fn library_of(
-    document: &ParsedFile,
+    file: &ParsedFile,
     classification: &Classification,
     applied: &FileSettings,
     lookup: &Lookup,
     files: &Files,
 ) -> FileLibrary {
-    if !is_librdkafka_by_keys_alone(document, classification)
+    if !is_librdkafka_by_keys_alone(file, classification)
         || !names_only_java(applied)
-        || count_librdkafka_keys(document.whole()) > 1
+        || count_librdkafka_keys(file.whole()) > 1
     {
         return FileLibrary::ByContents;
     }
 
-    let path = files.path(document.source());
+    let path = files.path(file.source());
     let Some(directory) = applied.built_file(&path).parent() else { return FileLibrary::ByContents };
     if !lookup.isolated && release_of(ClientLibrary::Librdkafka, directory, files).is_some() {
         FileLibrary::ByContents

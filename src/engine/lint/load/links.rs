@@ -49,8 +49,8 @@ pub(crate) fn resolve(
         inherit_releases(&mut files[file], &releases);
 
         for (connector, worker) in pairs_of_file {
-            let worker = worker.document(files).clone();
-            Arc::make_mut(&mut files[file].document).set_worker(connector.part, worker);
+            let worker = worker.client(files).clone();
+            Arc::make_mut(&mut files[file].parsed).set_worker(connector.part, worker);
         }
     }
 
@@ -118,7 +118,7 @@ fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSele
         file.task = Arc::new(Task { input: file.task.input.clone(), applied: Arc::new(applied) });
     }
 
-    let mut parts = file.document.parts().to_vec();
+    let mut parts = file.parsed.parts().to_vec();
     for (index, part) in parts.iter_mut().enumerate() {
         let inherited = releases.get(&index).filter(|release| release.from == ReleaseOrigin::File);
         let release = inherited
@@ -127,5 +127,5 @@ fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSele
             *part = part.clone().with_metadata(ClientMetadata { release, ..metadata });
         }
     }
-    file.document = Arc::new(file.document.with_parts(parts));
+    file.parsed = Arc::new(file.parsed.with_parts(parts));
 }

@@ -27,7 +27,7 @@ use crate::{
 pub(crate) struct LoadedFile {
     pub(crate) task: Arc<Task>,
     /// The parsed file, whose parts are the clients listed under it.
-    pub(crate) document: Arc<ParsedFile>,
+    pub(crate) parsed: Arc<ParsedFile>,
     pub(crate) classification: Classification,
     pub(crate) interest: Interest,
     /// Whether an assembler uses the file's settings, so that the file is not a standalone client.
@@ -62,8 +62,8 @@ pub(crate) enum Interest {
 }
 
 impl ClientId {
-    /// Returns the part that holds this client's settings.
-    pub(crate) fn document(self, files: &[LoadedFile]) -> &Client {
+    /// Returns the client with this id.
+    pub(crate) fn client(self, files: &[LoadedFile]) -> &Client {
         files[self.file].part(self)
     }
 }
@@ -71,13 +71,13 @@ impl ClientId {
 impl LoadedFile {
     pub(crate) fn new_requested(
         task: Arc<Task>,
-        document: Arc<ParsedFile>,
+        file: Arc<ParsedFile>,
         classification: Classification,
     ) -> Self {
-        let affected = vec![true; document.parts().len().max(1)];
+        let affected = vec![true; file.parts().len().max(1)];
         Self {
             task,
-            document,
+            parsed: file,
             classification,
             interest: Interest::Requested,
             is_claimed: false,
@@ -94,8 +94,8 @@ impl LoadedFile {
 
     /// Whether any client is listed under the file.
     pub(crate) fn has_clients(&self) -> bool {
-        let is_layer_only = self.is_claimed && self.document.parts().is_empty();
-        self.classification.is_checked() && !is_layer_only && !self.document.is_skipped()
+        let is_layer_only = self.is_claimed && self.parsed.parts().is_empty();
+        self.classification.is_checked() && !is_layer_only && !self.parsed.is_skipped()
     }
 
     /// Whether rules run on this file's clients.
@@ -105,12 +105,12 @@ impl LoadedFile {
             && self.task.applied.client_from != ReleaseOrigin::TooOld
     }
 
-    /// Returns one document for each client of this file.
+    /// Returns the clients of this file.
     pub(crate) fn parts(&self) -> &[Client] {
-        self.document.clients()
+        self.parsed.clients()
     }
 
-    /// Returns the document of one of this file's clients.
+    /// Returns one of this file's clients.
     pub(crate) fn part(&self, id: ClientId) -> &Client {
         &self.parts()[id.part]
     }
@@ -122,7 +122,7 @@ impl LoadedFile {
 
     /// Returns the whole file as input for rules. `index` is its position among the loaded files.
     pub(crate) fn rule_input(&self, index: usize) -> File<'_> {
-        File { id: FileId(index), parsed: &self.document, classification: &self.classification }
+        File { id: FileId(index), parsed: &self.parsed, classification: &self.classification }
     }
 
     /// Returns one of this file's clients as input for rules.
@@ -133,14 +133,14 @@ impl LoadedFile {
 
     /// Returns one of this file's clients together with the file.
     pub(crate) fn client_part(&self, id: ClientId) -> ClientPart<'_> {
-        ClientPart { part: self.part(id), file: &self.document }
+        ClientPart { part: self.part(id), file: &self.parsed }
     }
 
     /// Returns the role of a checked file that consists of a single standalone configuration, and otherwise
     /// `None`.
     pub(crate) fn standalone_role(&self) -> Option<Role> {
         let role = self.classification.kind.role()?;
-        (self.document.parts().is_empty() && self.is_checked()).then_some(role)
+        (self.parsed.parts().is_empty() && self.is_checked()).then_some(role)
     }
 
     /// Returns the role of a checked part that stands for whole plain files.
@@ -161,12 +161,12 @@ impl LoadedFile {
 /// Returns the clients that readers have assembled, and that a service creates outside its tests.
 pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (ClientId, &LayeredClient)> {
     let files = files.iter().enumerate().filter(|(_, file)| {
-        !file.document.parts().is_empty()
+        !file.parsed.parts().is_empty()
             && file.is_checked()
             && !file.task.is_test(&file.task.applied.project.here)
     });
     let parts = files.flat_map(|(file, loaded)| {
-        loaded.parts().iter().enumerate().map(move |(part, document)| (ClientId { file, part }, document))
+        loaded.parts().iter().enumerate().map(move |(part, client)| (ClientId { file, part }, client))
     });
     parts
         .filter_map(|(id, part)| Some((id, part.layered()?)))

@@ -20,11 +20,11 @@ impl<'a> LoaderIndex<'a> {
     pub(crate) fn new(files: &'a [LoadedFile]) -> Self {
         let mut by_file = HashMap::<_, Vec<_>>::new();
         for (file, loaded) in files.iter().enumerate().filter(|(_, loaded)| loaded.has_clients()) {
-            for (part, document) in loaded.parts().iter().enumerate() {
-                let Some(client) = document.layered().filter(|client| client.is_in_main_code()) else {
+            for (part, client) in loaded.parts().iter().enumerate() {
+                let Some(layered) = client.layered().filter(|layered| layered.is_in_main_code()) else {
                     continue;
                 };
-                for name in sorted_unique(client.whole_files().map(Source::name)) {
+                for name in sorted_unique(layered.whole_files().map(Source::name)) {
                     by_file.entry(name).or_default().push(ClientId { file, part });
                 }
             }
@@ -35,10 +35,10 @@ impl<'a> LoaderIndex<'a> {
 
     /// Returns the clients of any role that load the plain file of `client`.
     pub(crate) fn of(&self, client: ClientId) -> impl Iterator<Item = ClientId> {
-        let file = self.document(client);
+        let file = self.client(client);
         let candidates = self.by_file.get(file.source().name()).into_iter().flatten().copied();
 
-        candidates.filter(move |id| file.is_loaded_by(self.document(*id)))
+        candidates.filter(move |id| file.is_loaded_by(self.client(*id)))
     }
 
     /// Returns the `consumers` of plain files, followed by those in code that load one of these files.
@@ -50,7 +50,7 @@ impl<'a> LoaderIndex<'a> {
         consumers.iter().copied().chain(in_code).collect()
     }
 
-    fn document(&self, id: ClientId) -> &'a Client {
-        id.document(self.files)
+    fn client(&self, id: ClientId) -> &'a Client {
+        id.client(self.files)
     }
 }

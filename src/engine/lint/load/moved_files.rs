@@ -64,15 +64,13 @@ impl MissingFile {
         let (mut loaded, _) =
             load_clients(lookup.without_options().with_separate_notices(), inputs, &mut NoNotices)
                 .unwrap_or_default();
-        loaded.retain(|(task, document)| {
-            classify(document).roles().contains(&role) && is_available(task, lookup)
-        });
+        loaded.retain(|(task, file)| classify(file).roles().contains(&role) && is_available(task, lookup));
 
         // Rank the files: by their fitness for the role, then by the end of the path, then by the directory.
-        let ranked = loaded.iter().map(|(task, document)| {
+        let ranked = loaded.iter().map(|(task, file)| {
             let path = task.input.path(&lookup.here);
             let is_suitable =
-                role != Role::Producer || document.clients().iter().any(Client::has_transactional_id);
+                role != Role::Producer || file.clients().iter().any(Client::has_transactional_id);
             let suffix = path.iter().rev().zip(old.iter().rev()).take_while(|(new, old)| new == old).count();
             ((is_suitable, suffix, path.parent() == old.parent()), path)
         });

@@ -25,7 +25,7 @@ pub(crate) enum Overridden {
 impl Overridden {
     /// Returns the services that a part or a gap of `file` may override, apart from the one in its `identity`.
     pub(crate) fn by(file: &LoadedFile, part: &Client, identity: &ClientIdentity, files: &Files) -> Self {
-        let source = file.document.source();
+        let source = file.parsed.source();
         let path = files.path(source);
 
         // A library's client runs in each service that calls its factory.
@@ -42,7 +42,7 @@ impl Overridden {
 
         let is_in_chart = || charts_around(&path, files).next().is_some();
         let has_only_variables = part.layered().is_some_and(|client| client.application.lacks_own_files);
-        let is_gap = part.layered().is_none() && (!file.has_clients() || !file.document.parts().is_empty());
+        let is_gap = part.layered().is_none() && (!file.has_clients() || !file.parsed.parts().is_empty());
         let is_unclaimed_gap = is_gap && !file.is_claimed;
         if identity.is_service_named
             || identity.rendered.is_some()

@@ -29,47 +29,47 @@ const SETTINGS: Limit = Limit::new(100_000, "Kafka settings and suppression comm
 const LINES: Limit = Limit::new(1_000_000, "lines in a file with Kafka settings");
 const LIST_ELEMENTS: Limit = Limit::new(100_000, "list elements in the Kafka settings of one file");
 
-/// Replaces a document that is too large to check with an empty one that records the exceeded limit.
-pub(super) fn enforce_limits(document: Arc<ParsedFile>) -> Arc<ParsedFile> {
-    let source = document.source();
+/// Replaces a file that is too large to check with an empty one that records the exceeded limit.
+pub(super) fn enforce_limits(file: Arc<ParsedFile>) -> Arc<ParsedFile> {
+    let source = file.source();
     if source.bytes().len() <= SETTINGS.max {
-        return document;
+        return file;
     }
 
     let count = |byte| memchr::memchr_iter(byte, source.bytes()).count();
     let has_too_many_lines =
-        count(b'\n').max(document.whole().entries().len()) > LINES.max || count(b'\r') > LINES.max;
+        count(b'\n').max(file.whole().entries().len()) > LINES.max || count(b'\r') > LINES.max;
     let gap = if has_too_many_lines {
         if imports_client_library(source.name(), source.bytes()) == Some(false) {
-            return document;
+            return file;
         }
         // Even classifying this many entries would take too much memory.
-        let has_settings = !document.parts().is_empty()
-            || !document.gaps().is_empty()
-            || document.whole().entries().any(|entry| KeyId::named(entry.key).is_some())
+        let has_settings = !file.parts().is_empty()
+            || !file.gaps().is_empty()
+            || file.whole().entries().any(|entry| KeyId::named(entry.key).is_some())
             || names_client_setting(source.bytes());
         has_settings.then(|| LINES.exceeded())
     } else {
-        match exceeded_count_limit(&document) {
-            Some(limit) if classify(&document).is_checked() => Some(limit.exceeded()),
-            _ => return document,
+        match exceeded_count_limit(&file) {
+            Some(limit) if classify(&file).is_checked() => Some(limit.exceeded()),
+            _ => return file,
         }
     };
-    Arc::new(unparsed_document(source, document.syntax()).with_gaps(gap).into())
+    Arc::new(unparsed_document(source, file.syntax()).with_gaps(gap).into())
 }
 
-fn exceeded_count_limit(document: &ParsedFile) -> Option<Limit> {
+fn exceeded_count_limit(file: &ParsedFile) -> Option<Limit> {
     // The whole file has unrelated entries too, and its parts repeat the entries that they share.
     let count = |weight: fn(ClientEntry<'_>) -> usize| {
-        let whole: usize = document.whole().entries().map(weight).sum();
-        let parts = document.parts();
+        let whole: usize = file.whole().entries().map(weight).sum();
+        let parts = file.parts();
         if parts.is_empty() {
             whole
         } else {
             whole.min(parts.iter().flat_map(Client::entries).map(weight).sum())
         }
     };
-    let suppressions = memchr::memmem::find_iter(document.source().bytes(), b"ackward:").count();
+    let suppressions = memchr::memmem::find_iter(file.source().bytes(), b"ackward:").count();
     let elements = count(|entry| memchr::memchr_iter(b',', entry.marked_value().as_bytes()).count());
     [(SETTINGS, count(|_| 1) + suppressions), (LIST_ELEMENTS, elements)]
         .into_iter()

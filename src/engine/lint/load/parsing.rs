@@ -54,7 +54,7 @@ pub(super) struct ParsedInput {
     pub(super) is_claimed: bool,
     /// Whether the file is only loaded for its evidence, and is dropped again if that is accounted for.
     pub(super) has_only_evidence: bool,
-    pub(super) document: Arc<ParsedFile>,
+    pub(super) parsed: Arc<ParsedFile>,
     pub(super) classification: Classification,
 }
 
@@ -91,28 +91,28 @@ impl PendingInput {
 
         let parse = || {
             let unparsed = |source| Arc::new(unparsed_document(&source, Syntax::Properties).into());
-            let document =
-                if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_parsed(&path) };
-            document.map_err(|error| files::read_error(&input, &error))
+            let file = if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_parsed(&path) };
+            file.map_err(|error| files::read_error(&input, &error))
         };
-        let document = match assembled {
+        let file = match assembled {
             Some(assembled) => assembled.into_file(parse).map(Arc::new),
             None => parse(),
         };
-        let document = match document {
-            Ok(document) => enforce_limits(document),
+        let file = match file {
+            Ok(file) => enforce_limits(file),
             Err(error) if interest == Interest::Requested => return Err(Box::new((input, error))),
             Err(_) => return Ok(None),
         };
 
-        let classification = classify(&document);
+        let classification = classify(&file);
         let is_kept = is_needed
             || classification.kind != Kind::NotKafka
-            || !document.gaps().is_empty()
-            || may_configure_librdkafka(document.whole());
+            || !file.gaps().is_empty()
+            || may_configure_librdkafka(file.whole());
         let has_only_evidence =
-            !is_kept && interest == Interest::Requested && !evidence_in(document.source(), cache).is_empty();
-        let parsed = ParsedInput { input, interest, is_claimed, has_only_evidence, document, classification };
+            !is_kept && interest == Interest::Requested && !evidence_in(file.source(), cache).is_empty();
+        let parsed =
+            ParsedInput { input, interest, is_claimed, has_only_evidence, parsed: file, classification };
         Ok((is_kept || has_only_evidence).then(|| Box::new(parsed)))
     }
 }

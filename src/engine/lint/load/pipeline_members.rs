@@ -68,13 +68,13 @@ impl<'a> ClientIndex<'a> {
     }
 
     fn add_file(&mut self, position: usize, file: &'a LoadedFile) {
-        let path = self.inventory.cache.path(file.document.source());
+        let path = self.inventory.cache.path(file.parsed.source());
         let mut services = BTreeSet::new();
 
         if file.has_clients() {
-            for (part, document) in file.parts().iter().enumerate() {
+            for (part, client) in file.parts().iter().enumerate() {
                 let id = ClientId { file: position, part };
-                let service = &*document.identity().service;
+                let service = &*client.identity().service;
                 self.add_contributors(id, id);
                 self.by_service.entry(service).or_default().clients.insert(id);
                 services.insert(service);
@@ -96,7 +96,7 @@ impl<'a> ClientIndex<'a> {
     /// Records that the files of `configuration` contribute to `client`. The two differ for a connector's worker.
     fn add_contributors(&mut self, configuration: ClientId, client: ClientId) {
         let Inventory { files, cache, renders, .. } = self.inventory;
-        let part = configuration.document(files);
+        let part = configuration.client(files);
         let layers = part.layered().into_iter().flat_map(LayeredClient::sources);
         let sources: HashMap<_, _> =
             layers.chain([part.source()]).map(|source| (source.name(), source)).collect();
@@ -146,17 +146,17 @@ impl<'a> ClientIndex<'a> {
         let Inventory { files, cache, .. } = self.inventory;
         let module = owning_module(path, None, cache);
         let mut names = module.and_then(|module| self.services.get(&module)).cloned().unwrap_or_default();
-        names.extend(self.contributed_by(path).map(|id| &*id.document(files).identity().service));
+        names.extend(self.contributed_by(path).map(|id| &*id.client(files).identity().service));
         names.into_iter().filter_map(|name| self.by_service.get(name))
     }
 
     /// Returns the clients that a source file constructs, or whose listeners it declares. Other clients that only use
     /// one of its constants are left out, so that a pipeline can name one listener of a service.
     fn declared_in_code(&self, path: &Path, file: &LoadedFile) -> BTreeSet<ClientId> {
-        let source = file.document.source();
+        let source = file.parsed.source();
         let own_listeners = Listener::AllIn(source.clone());
         let is_declared = |id: &ClientId| {
-            let part = id.document(&self.inventory.files);
+            let part = id.client(&self.inventory.files);
             let mut listeners = part.layered().into_iter().flat_map(|client| &client.code.listeners);
             part.source().name() == source.name()
                 || listeners.any(|listener| own_listeners.includes(listener.name()))

@@ -78,8 +78,8 @@ impl Reading {
         for (input, error) in errors {
             self.report_read_error(&input, &error, notices);
         }
-        for (_, document) in &documents {
-            self.failed |= report_limits(&not_checked_entries(document, VersionSet::ALL), notices);
+        for (_, parsed) in &documents {
+            self.failed |= report_limits(&not_checked_entries(parsed, VersionSet::ALL), notices);
         }
         documents
     }
@@ -128,20 +128,20 @@ fn load(request: &FileRequest, keeps_all_parts: bool, notices: &mut dyn Notices)
                 let is_layer_only = is_layer && !file.has_clients();
                 let is_claimed_but_unrelated = file.is_claimed
                     && file.classification.kind == Kind::NotKafka
-                    && file.document.gaps().is_empty()
+                    && file.parsed.gaps().is_empty()
                     && !file.task.input.named;
 
                 if !is_layer_only && !is_claimed_but_unrelated {
-                    documents.push((file.task, file.document));
+                    documents.push((file.task, file.parsed));
                 }
             }
             Interest::Related if file.affected.contains(&true) => {
-                let document = if keeps_all_parts {
-                    file.document
+                let parsed = if keeps_all_parts {
+                    file.parsed
                 } else {
-                    Arc::new(file.document.with_selected_parts(&file.affected))
+                    Arc::new(file.parsed.with_selected_parts(&file.affected))
                 };
-                documents.push((file.task, document));
+                documents.push((file.task, parsed));
             }
             Interest::Related | Interest::Excluded => {}
         }

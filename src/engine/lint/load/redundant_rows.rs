@@ -28,7 +28,7 @@ fn mark_unless_named(
     is_named: fn(&LoadedFile) -> bool,
 ) -> Vec<ListedClient> {
     let by_path: HashMap<&str, usize> =
-        inventory.files.iter().map(|file| file.document.source().name()).zip(0..).collect();
+        inventory.files.iter().map(|file| file.parsed.source().name()).zip(0..).collect();
     let id_of = |row: &ListedClient| Some(ClientId { file: *by_path.get(&*row.path)?, part: row.part });
     let real = rows.iter().filter(|row| row.role.is_some() && row.evidence != EvidenceLevel::Test);
     let real: Vec<_> = real.filter_map(|row| Some((id_of(row)?, row))).collect();

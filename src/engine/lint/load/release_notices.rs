@@ -44,9 +44,9 @@ pub(crate) fn report_releases<'a>(
     detail: Detail,
     notices: &mut dyn Notices,
 ) {
-    let releases_of = |(applied, document): (&FileSettings, &ParsedFile)| applied.releases_for_file(document);
-    let has_client = |(_, document): &(&FileSettings, &ParsedFile)| {
-        document.clients().iter().any(|part| part.client_kind() != Some(ClientKind::Broker))
+    let releases_of = |(applied, parsed): (&FileSettings, &ParsedFile)| applied.releases_for_file(parsed);
+    let has_client = |(_, parsed): &(&FileSettings, &ParsedFile)| {
+        parsed.clients().iter().any(|part| part.client_kind() != Some(ClientKind::Broker))
     };
     // A client release says nothing about a broker whose own release is known.
     let files = files.filter(|file| has_client(file) || is_broker_release_guessed(*file));
@@ -63,7 +63,7 @@ pub(crate) fn report_releases<'a>(
         }
         Detail::Brief => {
             let guessed: Vec<ReleaseSelection> =
-                files.filter_map(|(applied, document)| applied.guessed_releases(document)).collect();
+                files.filter_map(|(applied, parsed)| applied.guessed_releases(parsed)).collect();
             let releases = guessed.iter().map(|file| file.clients).fold(VersionSet::NONE, VersionSet::union);
             let count = guessed.len();
             match &release_notes(guessed.into_iter())[..] {
@@ -79,11 +79,11 @@ pub(crate) fn report_releases<'a>(
     }
 }
 
-fn is_broker_release_guessed((applied, document): (&FileSettings, &ParsedFile)) -> bool {
+fn is_broker_release_guessed((applied, file): (&FileSettings, &ParsedFile)) -> bool {
     let is_unnamed =
         |part: &Client| part.client_kind() == Some(ClientKind::Broker) && part.release().is_none();
     matches!(applied.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
-        && document.parts().iter().chain([document.whole()]).any(is_unnamed)
+        && file.parts().iter().chain([file.whole()]).any(is_unnamed)
 }
 
 /// Returns one note for each combination of releases and source, least certain first.

@@ -141,7 +141,7 @@ fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
 fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
     let mut located = Vec::new();
     if file.has_clients() {
-        for (part, classification) in file.classification.zip_clients(&file.document) {
+        for (part, classification) in file.classification.zip_clients(&file.parsed) {
             let mut roles = classification.roles();
             let identity = locate(part, first_span(part), roles.contains(&Role::Connector), file, files);
             if part.layered().is_some_and(|client| client.is_unused || client.is_unattached()) {
@@ -152,7 +152,7 @@ fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
     }
 
     located.extend(gaps_hiding_clients(file).into_iter().map(|gap| Located {
-        part: file.document.whole(),
+        part: file.parsed.whole(),
         roles: vec![gap.role.unwrap_or(Role::Shared)],
         identity: locate_gap(&gap, file, files),
         gap: Some(gap),
@@ -162,8 +162,8 @@ fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
 
 /// Finds the service of the client that a gap may hide.
 fn locate_gap(gap: &Gap, file: &LoadedFile, files: &Files) -> ClientIdentity {
-    let whole = file.document.whole();
-    match file.document.clients()[0].declared() {
+    let whole = file.parsed.whole();
+    match file.parsed.clients()[0].declared() {
         Some(declared) => declared_identity(whole, declared),
         None => locate(whole, gap.span, false, file, files),
     }
@@ -192,7 +192,7 @@ fn locate(
         return declared_identity(part, declared);
     }
 
-    let path = files.path(file.document.source());
+    let path = files.path(file.parsed.source());
     let project = &file.task.applied.project;
     let directory = path.parent().unwrap_or(&path);
     // Outside a repository, the search for modules ends at the working directory.
@@ -394,7 +394,7 @@ fn module_name(module: &Path, files: &Files) -> Option<String> {
 fn resource_name(span: Span, file: &LoadedFile, files: &Files) -> Option<String> {
     /// The offset and name of each YAML document.
     struct Resources(Vec<(usize, Option<String>)>);
-    let source = Some(file.document.source())
+    let source = Some(file.parsed.source())
         .filter(|source| is_yaml(source.name().as_ref()) || !source.file_name().contains('.'))?;
     let describe = |root: &Node<'_>| {
         let name = root.get("metadata").and_then(|metadata| metadata.get("name")?.text());

@@ -81,7 +81,7 @@ impl<'a> ClientsInCode<'a> {
     pub(crate) fn new(rows: &[(ClientId, &'a ListedClient)], inventory: &'a Inventory) -> Self {
         let mut by_module = HashMap::<PathBuf, Vec<_>>::new();
         for (id, row) in rows.iter().filter(|(_, row)| row.call.is_some()) {
-            let part = id.document(&inventory.files);
+            let part = id.client(&inventory.files);
             if let Some(client) = part.layered().filter(|client| client.inference.is_none()) {
                 let module =
                     module_or_directory(&inventory.cache.path(part.source()), &inventory.cache).into();
@@ -227,7 +227,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
     let dependents = inventory.dependents();
     let mut in_code = HashMap::<_, Vec<&Finding>>::new();
     for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file.0) {
-        if client_in_code(id.document(files)).is_some() {
+        if client_in_code(id.client(files)).is_some() {
             in_code.entry((finding.file, finding.rule, finding.span)).or_default().push(finding);
         }
     }
@@ -249,7 +249,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
 
         let file = &files[id.file];
         let applied = &file.task.applied;
-        let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
+        let is_fragment = file.parsed.parts().is_empty() && applied.role.is_none() && !applied.complete;
         if !is_fragment {
             return false;
         }
@@ -304,7 +304,7 @@ fn is_read_by_other_client(
     let readers = dependents.get(&finding.file.0).into_iter().flatten();
     let mut in_code = readers.flat_map(|reader| files[*reader].parts()).filter_map(client_in_code);
     in_code.any(|other| {
-        other.loads(file.document.source().name()) && other.role.is_some_and(|role| is_key_of(role, key))
+        other.loads(file.parsed.source().name()) && other.role.is_some_and(|role| is_key_of(role, key))
     })
 }
 
@@ -326,7 +326,7 @@ fn client_in_code(part: &Client) -> Option<&LayeredClient> {
 /// settings of all such clients in the module must be known. No other code may be able to load the file.
 fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> bool {
     let files = &inventory.cache;
-    let source = file.document.source();
+    let source = file.parsed.source();
     let path = files.path(source);
     let module = module_or_directory(&path, files);
     let clients = inventory.files.iter().flat_map(LoadedFile::parts).filter_map(client_in_code);

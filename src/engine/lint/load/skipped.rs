@@ -24,35 +24,35 @@ pub(crate) struct SkippedInputs {
     unrelated: Option<String>,
 }
 
-/// Converts a document's gaps to `not_checked` entries for the report.
-pub(crate) fn not_checked_entries(document: &ParsedFile, releases: VersionSet) -> Vec<NotChecked> {
-    let source = document.source();
+/// Converts a file's gaps to `not_checked` entries for the report.
+pub(crate) fn not_checked_entries(file: &ParsedFile, releases: VersionSet) -> Vec<NotChecked> {
+    let source = file.source();
     let entry = |gap: Gap| match gap.span {
         Some(span) => NotChecked::on_line(source.name(), gap, source.line_at(span.start)),
         None => NotChecked::new(source.name(), gap),
     };
-    document_gaps(document, releases).into_iter().map(entry).collect()
+    document_gaps(file, releases).into_iter().map(entry).collect()
 }
 
-fn document_gaps(document: &ParsedFile, releases: VersionSet) -> Vec<Gap> {
-    let mut gaps = document.gaps();
+fn document_gaps(file: &ParsedFile, releases: VersionSet) -> Vec<Gap> {
+    let mut gaps = file.gaps();
     gaps.retain(|gap| {
         gap.releases.is_none_or(|affected| affected.iter().any(|release| releases.contains(*release)))
     });
-    if !is_source_code(document.source().file_name()) {
-        gaps.extend(unknown_value_gaps(document));
+    if !is_source_code(file.source().file_name()) {
+        gaps.extend(unknown_value_gaps(file));
     }
     sorted_unique(gaps)
 }
 
 /// Returns the gaps of a loaded file, or one for the whole file if it was skipped.
 pub(crate) fn file_gaps(file: &LoadedFile) -> Vec<Gap> {
-    let release = file.task.applied.releases_for_file(&file.document);
+    let release = file.task.applied.releases_for_file(&file.parsed);
     let is_known =
         file.is_checked() && !matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
-    let mut gaps = document_gaps(&file.document, if is_known { release.clients } else { VersionSet::ALL });
+    let mut gaps = document_gaps(&file.parsed, if is_known { release.clients } else { VersionSet::ALL });
 
-    let is_layer = (file.is_claimed && !file.has_clients()) || file.document.is_skipped();
+    let is_layer = (file.is_claimed && !file.has_clients()) || file.parsed.is_skipped();
     if gaps.is_empty() && !file.is_checked() && !is_layer && file.interest == Interest::Requested {
         gaps.extend(reason_to_skip(&file.task, &file.classification));
     }
@@ -69,7 +69,7 @@ fn reason_to_skip(task: &Task, classification: &Classification) -> Option<Gap> {
 }
 
 /// Returns a `Gap` for each guarantee-related setting whose value is only known at run time.
-fn unknown_value_gaps(document: &ParsedFile) -> impl Iterator<Item = Gap> {
+fn unknown_value_gaps(file: &ParsedFile) -> impl Iterator<Item = Gap> {
     let decides_guarantee = |name: &str| {
         let name = ["main.", "producer.", "consumer.", "override."]
             .iter()
@@ -77,8 +77,8 @@ fn unknown_value_gaps(document: &ParsedFile) -> impl Iterator<Item = Gap> {
         DeliveryUse::RunTimeValue.includes(name)
     };
 
-    let name = document.source().name();
-    let clients = document.clients().iter().filter(|client| client.is_part());
+    let name = file.source().name();
+    let clients = file.clients().iter().filter(|client| client.is_part());
     let entries = clients.flat_map(Client::entries);
     let unknown = entries.filter(move |entry| entry.known_value().is_none() && decides_guarantee(entry.key));
     unknown.map(move |entry| {

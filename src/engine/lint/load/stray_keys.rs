@@ -12,19 +12,19 @@ pub(super) fn remove_stray_consumers(files: &mut [LoadedFile], cache: &Files) {
         let file = &files[index];
         if file.standalone_role() == Some(Role::Shared)
             && file.task.applied.role.is_none()
-            && has_only_auto_commit(file.document.whole())
+            && has_only_auto_commit(file.parsed.whole())
             && is_only_for_producers(file, files, cache)
         {
             files[index].classification =
-                classify_as(&file.document, Role::Producer, "code loads it only for a producer");
+                classify_as(&file.parsed, Role::Producer, "code loads it only for a producer");
         }
     }
 }
 
 /// Whether all code that names a file was followed, and gives it to producers.
 fn is_only_for_producers(file: &LoadedFile, files: &[LoadedFile], cache: &Files) -> bool {
-    let name = file.document.source().name();
-    let path = cache.path(file.document.source());
+    let name = file.parsed.source().name();
+    let path = cache.path(file.parsed.source());
     let Some(module) = path.parent().and_then(|directory| module_of(directory, cache)) else { return false };
     let clients = layered_clients(files).map(|(_, client)| client);
     let loaders: Vec<_> =

@@ -16,10 +16,10 @@ const CLASSES: [&str; 3] = ["KafkaStreams", "KStream", "StreamsBuilder"];
 
 /// Whether a plain file sets `replication.factor`, and the code of its module uses Streams. Code often supplies the
 /// `application.id` that would show the file's role.
-pub(super) fn may_configure_streams(document: &Client, files: &Files) -> bool {
+pub(super) fn may_configure_streams(client: &Client, files: &Files) -> bool {
     struct UsesStreams;
-    let source = document.source();
-    if source.name() == STDIN || !document.is_whole_file() || document.last("replication.factor").is_none() {
+    let source = client.source();
+    if source.name() == STDIN || !client.is_whole_file() || client.last("replication.factor").is_none() {
         return false;
     }
     let path = files.path(source);

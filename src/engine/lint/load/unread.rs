@@ -30,7 +30,7 @@ const NON_HIDING_GAP_KINDS: [GapKind; 6] = [
 ];
 
 pub(crate) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
-    let clients = || file.document.parts().iter().filter_map(Client::layered);
+    let clients = || file.parsed.parts().iter().filter_map(Client::layered);
     let mut gaps = file_gaps(file);
     gaps.retain(|gap| {
         gap.kind != GapKind::LIMIT
@@ -43,7 +43,7 @@ pub(crate) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
 /// Marks the files with an import that a listed client accounts for. That client may be listed under another file, as
 /// it is if `bootstrap.yml` imports Vault.
 pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
-    let clients = files.iter().filter(|file| file.is_checked()).flat_map(|file| file.document.parts());
+    let clients = files.iter().filter(|file| file.is_checked()).flat_map(|file| file.parsed.parts());
     let mut opening = HashSet::new();
     for client in clients.filter_map(Client::layered).filter(|client| !client.is_unused) {
         for layer in &client.layers {
@@ -55,7 +55,7 @@ pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
         }
     }
 
-    let marks: Vec<bool> = files.iter().map(|file| opening.contains(file.document.source().name())).collect();
+    let marks: Vec<bool> = files.iter().map(|file| opening.contains(file.parsed.source().name())).collect();
     for (file, mark) in files.iter_mut().zip(marks) {
         file.opens_listed_client = mark;
     }
@@ -64,7 +64,7 @@ pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
 /// Marks the files in which an address only mentions the clients of their service, because that service has a row.
 pub(super) fn mark_addresses_of_listed_clients(files: &mut [LoadedFile], cache: &Files) {
     let service = |source: &Source| service_of(&cache.path(source), cache);
-    let has_address = |file: &LoadedFile| file.document.gaps().iter().any(|gap| gap.is_address);
+    let has_address = |file: &LoadedFile| file.parsed.gaps().iter().any(|gap| gap.is_address);
     if !files.iter().any(has_address) {
         return;
     }
@@ -78,18 +78,18 @@ pub(super) fn mark_addresses_of_listed_clients(files: &mut [LoadedFile], cache: 
     });
     let with_rows: HashSet<_> = listed.map(|client| service(&client.file)).collect();
     for file in files.iter_mut().filter(|file| has_address(file)) {
-        file.is_in_listed_service = with_rows.contains(&service(file.document.source()));
+        file.is_in_listed_service = with_rows.contains(&service(file.parsed.source()));
     }
 }
 
 /// Returns the unchecked parts of a file that may contain an entire client, rather than just settings of a
 /// known one.
 pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
-    let clients = file.document.parts().iter().filter_map(Client::layered);
+    let clients = file.parsed.parts().iter().filter_map(Client::layered);
     let open: Vec<_> =
         clients.filter(|client| client.is_open() && !is_unattached_weak_value(client)).collect();
     let belongs_to_listed_client = |gap: &Gap| {
-        let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
+        let is_in_code = crate::input::reader::is_source_code(file.parsed.source().file_name());
         !gap.kind.is_of_shipper()
             && ![GapKind::OTHER_TOOL, GapKind::GITOPS, GapKind::UNCLAIMED_VARIABLE, GapKind::UNREAD_PREFIX]
                 .contains(&gap.kind)
@@ -112,7 +112,7 @@ fn only_mentions_listed_client(gap: &Gap, file: &LoadedFile) -> bool {
         return false;
     }
 
-    let source = file.document.source();
+    let source = file.parsed.source();
     let is_table_option =
         gap.span.is_some_and(|span| source.text(source.whole_line(span.start)).contains("'properties."));
     !is_table_option

@@ -16,7 +16,7 @@ use crate::{
 /// Merges the requirement findings about an unset key that occur both in a module and in a container that runs it.
 /// The module's finding is kept.
 pub(super) fn merge_deployed_defaults(by_file: Vec<Vec<Finding>>, files: &[LoadedFile]) -> Vec<Finding> {
-    let part = |finding: &Finding| finding.client.document(files);
+    let part = |finding: &Finding| finding.client.client(files);
     let key = |candidate: &Finding| {
         let Finding { message, keys, shortfall, .. } = candidate;
         let is_unset = shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty();
@@ -95,7 +95,7 @@ pub(super) fn merge_duplicates(mut findings: Vec<Finding>, files: &[LoadedFile])
             Entry::Occupied(first) if finding.is_duplicate_of(&merged[*first.get()]) => {
                 let first = &mut merged[*first.get()];
                 // The services that load a shared line may use different releases.
-                if finding.client.document(files).declared().is_some() {
+                if finding.client.client(files).declared().is_some() {
                     first.clients = first.clients.union(finding.clients);
                 }
                 first.merge(&finding);
@@ -148,13 +148,13 @@ impl Finding {
         }
 
         let Some(fix) = self.fix.as_mut().filter(|fix| fix.safe) else { return };
-        if let Some(declared) = self.client.document(files).declared() {
+        if let Some(declared) = self.client.client(files).declared() {
             fix.safe = fix.edits.iter().all(|edit| {
-                let name = files[edit.file.0].document.source().name();
+                let name = files[edit.file.0].parsed.source().name();
                 let is_own = declared.own_files().any(|source| source.name() == name);
                 let readers = dependents.get(&edit.file.0).into_iter().flatten().chain([&edit.file.0]);
                 let mut clients = readers.flat_map(|&file| {
-                    (0..files[file].document.parts().len()).map(move |part| ClientId { file, part })
+                    (0..files[file].parsed.parts().len()).map(move |part| ClientId { file, part })
                 });
                 is_own
                     && clients.all(|id| {
@@ -166,9 +166,9 @@ impl Finding {
         }
 
         let changes_setting_of = |edit: &Edit, other: &LoadedFile| {
-            let source = files[edit.file.0].document.source();
-            let span = other.document.source_map().and_then(|map| map.global_span(source, edit.span));
-            let mut entries = other.document.parts().iter().flat_map(Client::entries);
+            let source = files[edit.file.0].parsed.source();
+            let span = other.parsed.source_map().and_then(|map| map.global_span(source, edit.span));
+            let mut entries = other.parsed.parts().iter().flat_map(Client::entries);
             span.is_some_and(|span| {
                 entries.any(|entry| entry.span().start < span.end && span.start < entry.span().end)
             })

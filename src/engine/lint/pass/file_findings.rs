@@ -56,7 +56,7 @@ pub(super) fn apply_file_settings(
     }
     let applied = &file.task.applied;
     let is_requested = file.interest == Interest::Requested;
-    let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
+    let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.parsed.gaps() };
     patch_gaps.retain(|gap| gap.digest.is_some());
 
     let mut subjects = SubjectFinder::default();
@@ -89,7 +89,7 @@ pub(super) fn apply_file_settings(
         let options = context.options(&file.task);
         suppress::apply(&file.rule_input(index), applied.clients, &options, affected)
     } else {
-        suppress::silence(file.document.document(), FileId(index), affected)
+        suppress::silence(file.parsed.document(), FileId(index), affected)
     };
 
     // Severities come last, because the comments may have findings of their own.
@@ -105,20 +105,20 @@ pub(super) fn apply_file_settings(
 
 /// Records which clients have a finding in `file`, and names them in its message.
 fn describe_clients(finding: &mut Finding, file: &LoadedFile, files: &[LoadedFile]) {
-    let part = finding.client.document(files);
-    let clients: Vec<&Client> = finding.client_ids().map(|id| id.document(files)).collect();
+    let part = finding.client.client(files);
+    let clients: Vec<&Client> = finding.client_ids().map(|id| id.client(files)).collect();
     let clients = clients.iter().copied();
     let environments = rendered_environments(finding, files);
-    let scope = declared_scope::describe(clients.clone(), file.document.source().name());
+    let scope = declared_scope::describe(clients.clone(), file.parsed.source().name());
 
     add_profile(finding, part);
     if !environments.is_empty() {
         finding.message.qualify(Qualifier::Environments(environments.clone()));
     }
-    context::add_use_locations(finding, &file.document);
+    context::add_use_locations(finding, &file.parsed);
     if finding.shortfall.is_none()
         && finding.related.iter().any(|other| other.file != finding.file)
-        && let Some(services) = services::describe_served(file.document.whole(), clients.clone())
+        && let Some(services) = services::describe_served(file.parsed.whole(), clients.clone())
     {
         finding.message.remark(services);
     }
@@ -130,7 +130,7 @@ fn describe_clients(finding: &mut Finding, file: &LoadedFile, files: &[LoadedFil
     }
 
     let mut reach = AffectedClients::of(clients.clone());
-    if is_about_client(finding, part, &file.document) {
+    if is_about_client(finding, part, &file.parsed) {
         reach = reach.with_names(clients);
     }
     reach.causes = std::mem::take(&mut finding.reach.causes);
@@ -214,7 +214,7 @@ fn patch_digests(finding: &Finding, files: &[LoadedFile], patch_gaps: &[Gap]) ->
         digests.extend(
             finding
                 .client_ids()
-                .filter_map(|id| id.document(files).layered())
+                .filter_map(|id| id.client(files).layered())
                 .flat_map(|client| &client.deployment.patch_digests),
         );
     }
@@ -227,6 +227,7 @@ fn patch_digests(finding: &Finding, files: &[LoadedFile], patch_gaps: &[Gap]) ->
 /// Whether a finding is about the settings of `client`. A finding about a gap or the syntax of `file` is only filed
 /// under its first client, whichever that is.
 fn is_about_client(finding: &Finding, client: &Client, file: &ParsedFile) -> bool {
-    let has_key = |document: &Client| finding.keys.iter().any(|key| document.last_by_raw_key(key).is_some());
+    let has_key =
+        |configured: &Client| finding.keys.iter().any(|key| configured.last_by_raw_key(key).is_some());
     !finding.keys.is_empty() && (has_key(client) || !has_key(file.whole()))
 }

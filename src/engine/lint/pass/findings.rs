@@ -238,7 +238,7 @@ fn add_window_results(
     findings.retain(|finding| {
         let Finding { rule, file, .. } = finding;
         *rule != rule_id::SESSION_TIMEOUT_FOR_SLOW_PROCESSING
-            || !windows.input_files.contains(inventory.files[file.0].document.source().name())
+            || !windows.input_files.contains(inventory.files[file.0].parsed.source().name())
     });
 
     let is_affected = |client: &ClientId| inventory.files[client.file].affected[client.part];
@@ -264,7 +264,7 @@ fn add_window_results(
 
 /// Whether a base revision has a client only to compare a new environment with. It never ran, so it had no finding.
 fn is_only_anticipated(client: ClientId, files: &[LoadedFile]) -> bool {
-    let declared = client.document(files).declared();
+    let declared = client.client(files).declared();
     declared.is_some_and(|declared| declared.added_later_by().is_some())
 }
 
@@ -323,7 +323,7 @@ fn merge_by_file(
 
         // A rendered file contains copies of the project's suppression comments. Its only remaining findings are
         // about those copies.
-        if inventory.renders.file(files[index].document.source()).is_some() {
+        if inventory.renders.file(files[index].parsed.source()).is_some() {
             return FileFindings::default();
         }
         findings.public_spans =

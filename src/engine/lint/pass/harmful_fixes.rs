@@ -50,7 +50,7 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
 
 /// A file that a fix edits, with everything that depends on its values.
 struct EditedFile<'a> {
-    document: &'a ParsedFile,
+    parsed: &'a ParsedFile,
     readers: Vec<ClientPart<'a>>,
     /// Whether a config server sends the file to several services, which makes every fix in it unsafe.
     is_shared: bool,
@@ -66,26 +66,25 @@ impl<'a> EditedFile<'a> {
         inventory: &'a Inventory,
         here: &Path,
     ) -> Self {
-        let document = &*inventory.files[index].document;
+        let file = &*inventory.files[index].parsed;
         let readers = readers_of_file(index, &inventory.files, dependents);
 
         let clients = readers.iter().filter_map(|reader| reader.part.layered());
         let profiles =
             application_files(&normalize_path(inventory.files[index].task.input.path(here)), inventory);
-        let sources =
-            clients.flat_map(|client| &client.depends_on).chain([document.source()]).chain(&profiles);
+        let sources = clients.flat_map(|client| &client.depends_on).chain([file.source()]).chain(&profiles);
         let mut references = HashMap::new();
         for source in sources {
             references.entry(source.name().to_owned()).or_insert_with(|| References::of(source));
         }
 
-        let path = inventory.cache.path(document.source());
+        let path = inventory.cache.path(file.source());
         Self {
-            document,
+            parsed: file,
             is_shared: config_repository_of(&path, &inventory.cache)
                 .is_some_and(|repository| repository.is_shared(&path)),
             readers,
-            anchors: UsedAnchors::of(document.document()),
+            anchors: UsedAnchors::of(file.document()),
             references,
         }
     }
@@ -113,29 +112,29 @@ impl<'a> EditedFile<'a> {
     fn is_referenced(&self, finding: &Finding, edit: &Edit) -> bool {
         // An insertion changes no existing entry, so its key is that of the finding.
         let entry =
-            if edit.span.is_empty() { None } else { self.document.document().entry_at(edit.span.start) };
+            if edit.span.is_empty() { None } else { self.parsed.document().entry_at(edit.span.start) };
         let key = entry.map(|entry| entry.raw_key()).or(finding.keys.first().map(String::as_str));
         let Some(key) = key else { return false };
 
         let edited_spans = [edit.span, finding.span.unwrap_or(edit.span)];
         self.references.iter().any(|(name, references)| {
-            let intended = if *name == self.document.source().name() { edited_spans.as_slice() } else { &[] };
+            let intended = if *name == self.parsed.source().name() { edited_spans.as_slice() } else { &[] };
             references.first_reference_to(key, intended).is_some()
         })
     }
 
     /// Whether an edit deletes the line that gives a key its value, although the module looks that key up.
     fn removes_key_in_use(&self, edit: &Edit, files: &Files) -> bool {
-        let source = self.document.source();
+        let source = self.parsed.source();
         if !edit.text.is_empty() || source.name() == STDIN || is_source_code(source.file_name()) {
             return false;
         }
-        let Some(entry) = self.document.document().entry_on(source.line_at(edit.span.start)) else {
+        let Some(entry) = self.parsed.document().entry_on(source.line_at(edit.span.start)) else {
             return false;
         };
         let is_removed = edit.span.start <= entry.key_span.start && entry.key_span.end <= edit.span.end;
         let is_last = self
-            .document
+            .parsed
             .document()
             .last_by_raw_key(entry.raw_key())
             .is_some_and(|last| last.line == entry.line);
@@ -154,7 +153,7 @@ impl<'a> EditedFile<'a> {
         let name = key::TRANSACTION_TIMEOUT_MS.name();
         let number = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "").parse::<u64>().ok();
         let is_not_lower = || {
-            let old = number(&self.document.source().text(edit.span));
+            let old = number(&self.parsed.source().text(edit.span));
             old.is_some() && old <= number(&edit.text)
         };
         finding.rule != Rule::of(FileRule::TransactionTimeoutDoesNotFit).id

@@ -19,7 +19,7 @@ struct ClientsOfFile {
 pub(super) fn find_partly_checked(files: &[LoadedFile], profiles: Option<&[String]>) -> PartlyCheckedFiles {
     let mut by_file = clients_by_file(files);
     let describe = |file: &LoadedFile| {
-        let name = file.document.source().name();
+        let name = file.parsed.source().name();
         let clients = if file.is_declared {
             checked_clients(file, by_file.remove(name).unwrap_or_default(), profiles.is_none())?
         } else {

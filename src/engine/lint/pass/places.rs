@@ -13,7 +13,7 @@ use crate::{
 /// point into.
 pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
     let relocate_span = |file: &mut FileId, span: &mut Span| {
-        let (source, local) = inventory.files[file.0].document.locate(*span);
+        let (source, local) = inventory.files[file.0].parsed.locate(*span);
         if local != *span
             && let Some(index) = inventory.index_of(source)
         {
@@ -39,20 +39,20 @@ pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Invent
     let client = finding.client;
     let suppressed_in = |index: usize| {
         let file = FileId(index);
-        let document = &inventory.files[index].document;
+        let parsed = &inventory.files[index].parsed;
         let related = finding.related.iter().find(|related| related.file == file);
         let span = if file == finding.file { finding.span } else { related.map(|related| related.span) };
         let moved = vec![Finding { file, span, ..finding.clone() }];
-        let (_, mut suppressed) = suppress::silence(document.document(), file, moved);
+        let (_, mut suppressed) = suppress::silence(parsed.document(), file, moved);
         suppressed.pop()
     };
 
-    let declared = client.document(&inventory.files).declared();
+    let declared = client.client(&inventory.files).declared();
     let own_files = declared.into_iter().flat_map(|client| client.own_files().rev());
     let mut others = vec![client.file];
     others.extend(own_files.filter_map(|source| inventory.index_of(source)));
     others.retain(|index| {
-        *index != finding.file.0 && inventory.files[*index].document.document().comments().next().is_some()
+        *index != finding.file.0 && inventory.files[*index].parsed.document().comments().next().is_some()
     });
     if others.is_empty() {
         return;
@@ -69,12 +69,12 @@ pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Invent
 /// Gives a line to a requirement's finding that has none.
 pub(super) fn anchor_requirement(finding: &mut Finding, files: &[LoadedFile]) {
     finding
-        .anchor_requirement(finding.client.document(files), &|finding| is_covered_by_comment(finding, files));
+        .anchor_requirement(finding.client.client(files), &|finding| is_covered_by_comment(finding, files));
 }
 
 fn is_covered_by_comment(finding: &Finding, files: &[LoadedFile]) -> bool {
     let (reported, _) =
-        suppress::silence(files[finding.file.0].document.document(), finding.file, vec![finding.clone()]);
+        suppress::silence(files[finding.file.0].parsed.document(), finding.file, vec![finding.clone()]);
     reported.is_empty()
 }
 

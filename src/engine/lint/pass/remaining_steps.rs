@@ -54,7 +54,7 @@ pub(super) fn readers_of_file<'a>(
     files: &'a [LoadedFile],
     dependents: &HashMap<usize, Vec<usize>>,
 ) -> Vec<ClientPart<'a>> {
-    let name = files[index].document.source().name();
+    let name = files[index].parsed.source().name();
     let is_reader = |ClientPart { part, .. }: &ClientPart<'_>| {
         let reads_file =
             part.source().name() == name || part.entries().any(|entry| entry.source().name() == name);
@@ -62,7 +62,7 @@ pub(super) fn readers_of_file<'a>(
     };
 
     let listings = dependents.get(&index).into_iter().flatten().copied().chain([index]);
-    let documents = listings.map(|listing| &*files[listing].document);
+    let documents = listings.map(|listing| &*files[listing].parsed);
     documents
         .flat_map(|file| file.parts().iter().map(move |part| ClientPart { part, file }))
         .filter(is_reader)

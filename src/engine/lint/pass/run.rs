@@ -171,7 +171,7 @@ impl Pass {
             },
             tasks: FileMap::reserving(inventory.files.len()),
             mended: Vec::new(),
-            piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
+            piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.parsed)),
             differences: patch_differences(&inventory, context),
             incomplete: request.failed,
             details: RunDetails::default(),
@@ -298,7 +298,7 @@ impl Pass {
         let dependents = inventory.dependents();
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
-        order.retain(|index| inventory.renders.file(files[*index].document.source()).is_none());
+        order.retain(|index| inventory.renders.file(files[*index].parsed.source()).is_none());
         order.sort_by_key(|index| files[*index].name());
 
         for index in order {
@@ -311,7 +311,7 @@ impl Pass {
             if mentioned[index] || has_affected_client {
                 self.add_to_report(FileId(index), file, owner.unwrap_or(file));
                 // A file that is only listed for a finding may have been skipped as a whole.
-                if owner.is_none() && file.document.gaps().is_empty() {
+                if owner.is_none() && file.parsed.gaps().is_empty() {
                     let path = file.name();
                     self.skipped
                         .not_checked
@@ -332,21 +332,21 @@ impl Pass {
         let renders = &inventory.renders;
         for gap in &mut self.skipped.not_checked {
             if let Some(file) = inventory.named(&gap.path) {
-                gap.because = renders.reword(&gap.because, file.document.whole());
+                gap.because = renders.reword(&gap.because, file.parsed.whole());
                 gap.needs_rendering = false;
             }
         }
         self.skipped.not_checked.extend(locations::gaps(inventory));
         for file in self.run.report.files.iter_mut() {
-            file.role_because = renders.reword(&file.role_because, file.document.whole());
-            file.client_because = renders.reword(&file.client_because, file.document.whole()).into();
+            file.role_because = renders.reword(&file.role_because, file.parsed.whole());
+            file.client_because = renders.reword(&file.client_because, file.parsed.whole()).into();
         }
 
         for file in &inventory.files {
-            let Some(rendered) = renders.file(file.document.source()) else { continue };
+            let Some(rendered) = renders.file(file.parsed.source()) else { continue };
             let Some(&index) = inventory.render_inputs.get(rendered.manifest()) else { continue };
             let manifest = &inventory.files[index];
-            let release = file.task.applied.releases_for_file(&file.document);
+            let release = file.task.applied.releases_for_file(&file.parsed);
             let id = FileId(index);
             if self.run.tasks.contains(id) {
                 if file.has_clients() && release.from != ReleaseOrigin::File && !self.owners.contains(&id) {
@@ -361,20 +361,20 @@ impl Pass {
     /// Adds a file to the report with the role and release of `owner`, whose clients read it.
     fn add_to_report(&mut self, id: FileId, file: &LoadedFile, owner: &LoadedFile) {
         let is_owner = std::ptr::eq(file, owner);
-        let release = owner.task.applied.releases_for_file(&owner.document);
+        let release = owner.task.applied.releases_for_file(&owner.parsed);
         // A file that only contributes settings takes its owner's kind of source, such as `compose`.
-        let document = match (file.document.source_kind(None), owner.document.source_kind(None)) {
+        let parsed = match (file.parsed.source_kind(None), owner.parsed.source_kind(None)) {
             (None, holder @ Some(_)) if !file.has_clients() => {
                 let metadata = ClientMetadata { holder, ..ClientMetadata::default() };
-                Arc::new(file.document.with_metadata(metadata))
+                Arc::new(file.parsed.with_metadata(metadata))
             }
-            _ => Arc::clone(&file.document),
+            _ => Arc::clone(&file.parsed),
         };
 
         self.run.report.files.insert(
             id,
             ReportedFile {
-                document,
+                parsed,
                 role: owner.classification.kind.name(),
                 roles: owner.classification.roles(),
                 role_because: if is_owner {
@@ -397,7 +397,7 @@ impl Pass {
             // If the release is a guess, list the gaps for every release.
             let is_guessed = matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
             let releases = if is_guessed { VersionSet::ALL } else { release.clients };
-            self.skipped.not_checked.extend(not_checked_entries(&file.document, releases));
+            self.skipped.not_checked.extend(not_checked_entries(&file.parsed, releases));
         }
         if file.interest == Interest::Requested {
             self.requested.insert(id);
@@ -422,7 +422,7 @@ impl Pass {
 
     fn keep_unread(&mut self, id: FileId, file: &LoadedFile) {
         let listed = ReportedFile {
-            document: Arc::clone(&file.document),
+            parsed: Arc::clone(&file.parsed),
             role: file.classification.kind.name(),
             roles: file.classification.roles(),
             role_because: file.classification.because.clone(),
@@ -441,7 +441,7 @@ impl Pass {
             self.keep_unread(id, file);
         }
 
-        let gaps = not_checked_entries(&file.document, VersionSet::ALL);
+        let gaps = not_checked_entries(&file.parsed, VersionSet::ALL);
         // An application may have no client under the chosen profiles.
         let is_unused = file.is_claimed
             && matches!(
@@ -510,7 +510,7 @@ fn log_reading(file: &LoadedFile, context: &Context) {
         Interest::Excluded => "another file may depend on it, although it is excluded",
     };
     log::debug!("{name}: read{} because {why}", if gate::is_test(file, context) { " as a test" } else { "" });
-    for (part, classification) in file.classification.zip_clients(&file.document) {
+    for (part, classification) in file.classification.zip_clients(&file.parsed) {
         let layers = if part.is_part() { ", from all its layers" } else { "" };
         log::debug!("{name}: role {}{layers}: {}", classification.kind.name(), classification.because);
         if classification.is_checked() {

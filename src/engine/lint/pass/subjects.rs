@@ -40,7 +40,7 @@ pub(super) struct SubjectFinder {
 impl SubjectFinder {
     /// Returns the subject of a finding, if the clients of the run have identities.
     pub(super) fn subject_of(&mut self, finding: &Finding, files: &[LoadedFile]) -> Option<Subject> {
-        let part = |id: &ClientId| id.document(files);
+        let part = |id: &ClientId| id.client(files);
         let unread = files[finding.client.file].unread_clients.get()?;
         let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
         let first = unread.map_or(part(&finding.client).identity(), |(_, identity)| identity);
@@ -58,8 +58,7 @@ impl SubjectFinder {
 
     fn settings_of(&mut self, finding: &Finding, files: &[LoadedFile]) -> Vec<(String, MistakenValue)> {
         let client = files[finding.client.file].client(finding.client);
-        let flagged =
-            finding.span.and_then(|span| files[finding.file.0].document.whole().entry_at(span.start));
+        let flagged = finding.span.and_then(|span| files[finding.file.0].parsed.whole().entry_at(span.start));
         let mut digest = |value: &str| {
             let cached = self.digests.entry((value.as_ptr().addr(), value.len()));
             *cached.or_insert_with(|| FixedState::default().hash_one(value))

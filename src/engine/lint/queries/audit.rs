@@ -84,7 +84,7 @@ fn delivery_variables(clients: &[ListedClient]) -> Vec<(usize, &str)> {
 /// Returns the declarations of each `ackward.toml` that applies to a checked or excluded file, and `--require`.
 fn declarations(request: &FileRequest, report: &Report, public: &[(usize, &str)]) -> Vec<Declaration> {
     let is_public = |lines: &RangeInclusive<usize>, name: &str, value: &str| {
-        let mut entries = report.files.iter().flat_map(|file| file.document.document().entries());
+        let mut entries = report.files.iter().flat_map(|file| file.parsed.document().entries());
         public.iter().any(|(line, public_value)| lines.contains(line) && *public_value == value)
             && !entries.any(|entry| entry.marked_value().contains(name) && is_secret_key(entry.key))
     };

@@ -40,7 +40,7 @@ pub(crate) fn inspect_clients<T>(
             continue;
         }
 
-        let secrets = Secrets::of(&file.document);
+        let secrets = Secrets::of(&file.parsed);
         let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
         for_each_resolved_client(&target, &context.options(&file.task), |part, client| {
             let inner = client.inner.map(|inner| inner.qualified_name());

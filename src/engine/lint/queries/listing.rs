@@ -91,7 +91,7 @@ impl Listing {
             .filter_map(|(input, error)| report_unreadable(input, error, &mut failed, notices))
             .collect();
         for file in &inventory.files {
-            gaps.extend(file.document.gaps().into_iter().map(|gap| NotChecked::new(file.name(), gap)));
+            gaps.extend(file.parsed.gaps().into_iter().map(|gap| NotChecked::new(file.name(), gap)));
         }
         failed |= report_limits(&gaps, notices);
 
@@ -119,7 +119,7 @@ fn read(
         // Code may add the transactional id, so any producer's file may take a poll interval from the file beside it.
         let producers =
             inventory.files.iter().filter(|file| file.role_in_any_library(0) == Some(Role::Producer));
-        let mut sized: Vec<_> = producers.map(|file| inventory.cache.path(file.document.source())).collect();
+        let mut sized: Vec<_> = producers.map(|file| inventory.cache.path(file.parsed.source())).collect();
         sized.extend_from_slice(&writers);
 
         load_siblings(inventory, request, &sized, notices)

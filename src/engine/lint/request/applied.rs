@@ -272,18 +272,18 @@ impl FileSettings {
     /// Returns the reason for a guessed release, if users need it even without `-v`: the build file is invalid, the
     /// release is newer than all known ones, or checks are skipped because the library is unclear.
     #[cfg(feature = "system")]
-    pub(crate) fn release_problem(&self, document: &ParsedFile) -> Option<ReleaseProblem> {
+    pub(crate) fn release_problem(&self, file: &ParsedFile) -> Option<ReleaseProblem> {
         let is_library_unclear = |part: &Client| {
             part.non_java().is_some_and(|client| client.library == ClientLibrary::LibrdkafkaOrJava)
         };
-        let mut guessed = document.clients().iter().filter(|part| self.is_release_guessed(part));
+        let mut guessed = file.clients().iter().filter(|part| self.is_release_guessed(part));
         let part = guessed
             .find(|part| self.build.is_invalid || self.is_release_newer(part) || is_library_unclear(part))?;
 
         let releases = self.releases_for(part);
         let requested = (releases.from == ReleaseOrigin::Settings).then_some(&self.settings.client);
         Some(ReleaseProblem {
-            description: format!("{}: {}", document.source().name(), releases.because),
+            description: format!("{}: {}", file.source().name(), releases.because),
             names_flag: is_library_unclear(part)
                 || requested.is_some_and(|spec| matches!(spec.by, SettingSource::Flag(_))),
             notes: requested
@@ -294,8 +294,8 @@ impl FileSettings {
     }
 
     /// Returns the guessed releases of a file's clients, if any.
-    pub(crate) fn guessed_releases(&self, document: &ParsedFile) -> Option<ReleaseSelection> {
-        let guessed = document
+    pub(crate) fn guessed_releases(&self, file: &ParsedFile) -> Option<ReleaseSelection> {
+        let guessed = file
             .clients()
             .iter()
             .filter(|part| self.is_release_guessed(part))

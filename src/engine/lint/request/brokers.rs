@@ -83,31 +83,31 @@ impl Brokers {
 
 /// Extracts the settings of a broker configuration. Any other document is an error, because it would look
 /// like a broker with default settings.
-fn extract_facts(document: &ParsedFile) -> Result<BrokerFacts, Error> {
+fn extract_facts(file: &ParsedFile) -> Result<BrokerFacts, Error> {
     // In UTF-16, this is usually the redirected output of `kafka-configs.sh`.
-    let decoded = document.whole().decoded_as_utf16().map(ParsedFile::from);
-    let document = decoded.as_ref().unwrap_or(document);
-    if !has_broker_settings(document) {
+    let decoded = file.whole().decoded_as_utf16().map(ParsedFile::from);
+    let file = decoded.as_ref().unwrap_or(file);
+    if !has_broker_settings(file) {
         let error = io::Error::other(
             "no broker setting found; expected server.properties, the output of kafka-configs.sh --describe --all, \
              or a Strimzi Kafka resource",
         );
-        return Err(Error::Read { path: document.source().name().into(), error });
+        return Err(Error::Read { path: file.source().name().into(), error });
     }
-    Ok(BrokerFacts::of(document))
+    Ok(BrokerFacts::of(file))
 }
 
-fn has_broker_settings(document: &ParsedFile) -> bool {
+fn has_broker_settings(file: &ParsedFile) -> bool {
     // The tables have only some broker settings, so others are recognised by the form of their names.
     let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
     let has_setting_form =
         |key: &str| key == "listeners" || (key.contains('.') && key.split('.').all(is_word));
 
-    let classification = classify(document);
-    let is_unclassified = classification.kind == Kind::NotKafka && document.syntax() == Syntax::Properties;
+    let classification = classify(file);
+    let is_unclassified = classification.kind == Kind::NotKafka && file.syntax() == Syntax::Properties;
     classification.roles().contains(&Role::Broker)
-        || document.parts().iter().any(|part| part.client_kind() == Some(ClientKind::Broker))
-        || document.whole().entries().any(|entry| {
+        || file.parts().iter().any(|part| part.client_kind() == Some(ClientKind::Broker))
+        || file.whole().entries().any(|entry| {
             BrokerSetting::all().iter().any(|setting| setting.name == entry.key)
                 || (is_unclassified && has_setting_form(entry.key) && !entry.marked_value().contains(' '))
         })

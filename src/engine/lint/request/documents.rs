@@ -25,8 +25,8 @@ impl DocumentCache {
     /// Returns a file's cached document, or reads it without adding it to the cache.
     pub fn load(&self, input: &Input) -> Result<Arc<ParsedFile>, Error> {
         let is_in_memory = matches!(input.place, InputSource::Given(_));
-        if !is_in_memory && let Some(document) = self.cached.get(&input.shown) {
-            return Ok(Arc::clone(document));
+        if !is_in_memory && let Some(file) = self.cached.get(&input.shown) {
+            return Ok(Arc::clone(file));
         }
 
         let source = files::read(input)?;
@@ -36,9 +36,9 @@ impl DocumentCache {
 
     /// Returns a file's document and caches it for later calls.
     pub fn load_and_cache(&mut self, input: &Input) -> Result<Arc<ParsedFile>, Error> {
-        let document = self.load(input)?;
-        self.insert_all([Arc::clone(&document)].into_iter());
-        Ok(document)
+        let file = self.load(input)?;
+        self.insert_all([Arc::clone(&file)].into_iter());
+        Ok(file)
     }
 
     /// Caches these documents, which then take precedence over earlier entries and the files on disk.
@@ -47,7 +47,7 @@ impl DocumentCache {
     }
 
     pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
-        self.cached.values().map(|document| document.source())
+        self.cached.values().map(|file| file.source())
     }
 
     /// Whether a file's document is cached.
@@ -57,5 +57,5 @@ impl DocumentCache {
 }
 
 fn index_by_name(documents: impl Iterator<Item = Arc<ParsedFile>>) -> HashMap<String, Arc<ParsedFile>> {
-    documents.map(|document| (document.source().name().to_owned(), document)).collect()
+    documents.map(|file| (file.source().name().to_owned(), file)).collect()
 }

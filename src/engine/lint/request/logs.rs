@@ -50,8 +50,8 @@ pub(crate) fn parse(source: Source) -> ParsedFile {
     log::read(&source).unwrap_or_else(|| reader::parse(source))
 }
 
-pub(crate) fn has_started_client(document: &ParsedFile) -> bool {
-    document.parts().iter().filter_map(Client::layered).any(|client| client.has_started)
+pub(crate) fn has_started_client(file: &ParsedFile) -> bool {
+    file.parts().iter().filter_map(Client::layered).any(|client| client.has_started)
 }
 
 /// Whether the text contains a log level, which identifies a log even before its first configuration dump.

@@ -33,59 +33,59 @@ pub struct Task {
 impl Task {
     /// Determines what the file configures. A configured role overrides the content, except for unrelated
     /// files found by a directory search.
-    pub fn classify(&self, document: &ParsedFile) -> Classification {
-        let classification = self.classify_with_detected_library(document);
-        if self.forces_java_client(document, &classification) {
-            return self.classify_as_java_client(document);
+    pub fn classify(&self, file: &ParsedFile) -> Classification {
+        let classification = self.classify_with_detected_library(file);
+        if self.forces_java_client(file, &classification) {
+            return self.classify_as_java_client(file);
         }
         classification
     }
 
-    fn classify_as_java_client(&self, document: &ParsedFile) -> Classification {
+    fn classify_as_java_client(&self, file: &ParsedFile) -> Classification {
         match &self.applied.role {
-            Some((role, reason)) => classify::classify_as(document, *role, reason.clone()),
-            None => classify::classify_as_java_client(document.whole()),
+            Some((role, reason)) => classify::classify_as(file, *role, reason.clone()),
+            None => classify::classify_as_java_client(file.whole()),
         }
     }
 
     /// Like [`Self::classify`], but does not treat a file with librdkafka's keys as a Java client just
     /// because a flag names a Java release.
-    pub(crate) fn classify_with_detected_library(&self, document: &ParsedFile) -> Classification {
+    pub(crate) fn classify_with_detected_library(&self, file: &ParsedFile) -> Classification {
         if self.applied.library != FileLibrary::ByContents {
-            return self.classify_as_java_client(document);
+            return self.classify_as_java_client(file);
         }
-        let Some((role, reason)) = &self.applied.role else { return classify::classify(document) };
+        let Some((role, reason)) = &self.applied.role else { return classify::classify(file) };
         if !self.input.named {
-            let classification = classify::classify(document);
+            let classification = classify::classify(file);
             let keeps_kind = match classification.kind {
-                Kind::NotKafka => !self.is_client_named_by_pipeline(document),
+                Kind::NotKafka => !self.is_client_named_by_pipeline(file),
                 kind => matches!(kind, Kind::Dialect(_)),
             };
             if keeps_kind {
                 return classification;
             }
         }
-        classify::classify_as(document, *role, reason.clone())
+        classify::classify_as(file, *role, reason.clone())
     }
 
     /// Whether a pipeline names the file as a client. For a producer or a consumer, one of Kafka's keys is then enough
     /// evidence.
-    fn is_client_named_by_pipeline(&self, document: &ParsedFile) -> bool {
+    fn is_client_named_by_pipeline(&self, file: &ParsedFile) -> bool {
         match self.applied.role_in_pipeline() {
             None | Some(Role::Broker) => false,
             Some(Role::Producer | Role::Consumer) => {
-                document.whole().entries().any(|entry| KeyId::named(entry.key).is_some())
+                file.whole().entries().any(|entry| KeyId::named(entry.key).is_some())
             }
-            Some(_) => document.whole().entries().next().is_some(),
+            Some(_) => file.whole().entries().next().is_some(),
         }
     }
 
     /// Whether the project or `--client` forces a file with librdkafka's keys to be checked as a Java client, for which
     /// those keys are mistakes.
-    pub(crate) fn forces_java_client(&self, document: &ParsedFile, classification: &Classification) -> bool {
+    pub(crate) fn forces_java_client(&self, file: &ParsedFile, classification: &Classification) -> bool {
         let settings = &self.applied.settings;
         self.applied.library != FileLibrary::ByContents
-            || (is_librdkafka_by_keys_alone(document, classification)
+            || (is_librdkafka_by_keys_alone(file, classification)
                 && settings.client.by == SettingSource::Flag("--client")
                 && self.applied.requested_releases().families().eq([Family::Java]))
     }

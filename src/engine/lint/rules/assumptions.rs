@@ -67,9 +67,9 @@ impl<'a> Assumptions<'a> {
             return;
         }
 
-        let source = file.document.source();
+        let source = file.parsed.source();
         let top = file.task.applied.project.root(&self.context.here);
-        let setters = keys_assumed_absent(finding, file.document.whole()).filter_map(|key| {
+        let setters = keys_assumed_absent(finding, file.parsed.whole()).filter_map(|key| {
             Some((key.to_owned(), setter_in_code(key, source, top, &self.inventory.cache)?))
         });
         let Some((key, (setter, confirms))) = setters.min_by_key(|(_, (_, confirms))| *confirms) else {
@@ -94,7 +94,7 @@ impl<'a> Assumptions<'a> {
     fn may_be_set_by_container(&self, key: &str, consumer: ClientId) -> bool {
         let Inventory { files, cache, .. } = self.inventory;
         let file = &files[consumer.file];
-        let path = cache.path(file.document.source());
+        let path = cache.path(file.parsed.source());
         let value = file.part(consumer).last(key).map(|entry| entry.marked_value());
         files.iter().flat_map(LoadedFile::parts).any(|part| {
             part.layered().is_some_and(|client| {
@@ -117,7 +117,7 @@ impl<'a> Assumptions<'a> {
         {
             return false;
         }
-        let path = cache.path(file.document.source());
+        let path = cache.path(file.parsed.source());
         let top = file.task.applied.project.root(&self.context.here);
         let above = path.ancestors().skip(2).take_while(|directory| directory.starts_with(top));
         let mut directories = path.parent().into_iter().chain(above);
@@ -148,8 +148,8 @@ impl SetByBroker {
         let sources = candidates.filter_map(|entry| cache.scan(&entry.path).ok());
         let mentioning =
             sources.filter(|source| finders.iter().any(|finder| finder.find(source.bytes()).is_some()));
-        Self(mentioning.map(reader::read).any(|document| {
-            classify(&document).zip_clients(&document).any(|(part, classification)| {
+        Self(mentioning.map(reader::read).any(|parsed| {
+            classify(&parsed).zip_clients(&parsed).any(|(part, classification)| {
                 classification.kind.role() == Some(Role::Broker) && part.last(key).is_some()
             })
         }))

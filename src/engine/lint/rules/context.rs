@@ -177,9 +177,9 @@ impl Context {
     /// Runs the rules on each client of a file and returns the findings.
     pub(crate) fn run_rules(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Finding> {
         let mut findings = self.findings_as_read(task, file, releases);
-        second_reading::apply(&mut findings, file.parsed, &|document| {
-            let classification = &task.classify(document);
-            self.findings_as_read(task, &File { id: file.id, parsed: document, classification }, releases)
+        second_reading::apply(&mut findings, file.parsed, &|second| {
+            let classification = &task.classify(second);
+            self.findings_as_read(task, &File { id: file.id, parsed: second, classification }, releases)
         });
         findings
     }
@@ -246,16 +246,16 @@ impl Context {
     }
 
     /// Checks a file in isolation. If no rule applies to it, returns only its classification as the error.
-    pub fn check_file(&self, task: &Task, document: &ParsedFile) -> Result<FileCheckResult, Classification> {
-        let classification = task.classify(document);
+    pub fn check_file(&self, task: &Task, parsed: &ParsedFile) -> Result<FileCheckResult, Classification> {
+        let classification = task.classify(parsed);
         if !classification.is_checked()
-            || document.is_skipped()
+            || parsed.is_skipped()
             || task.applied.client_from == ReleaseOrigin::TooOld
         {
             return Err(classification);
         }
 
-        let file = File { id: FileId(0), parsed: document, classification: &classification };
+        let file = File { id: FileId(0), parsed, classification: &classification };
         let (findings, suppressed) = self.findings(task, &file, task.applied.clients);
         let differing = self.patch_differences(task, &file);
         Ok(FileCheckResult { classification, findings, suppressed, differing })
@@ -266,8 +266,8 @@ impl Context {
 const MAX_USES: usize = 3;
 
 /// Adds "used here" locations to a finding whose setting is defined once and reused elsewhere in the file.
-pub(crate) fn add_use_locations(finding: &mut Finding, document: &ParsedFile) {
-    let uses = finding.span.map(|span| document.document().uses(span)).unwrap_or_default();
+pub(crate) fn add_use_locations(finding: &mut Finding, parsed: &ParsedFile) {
+    let uses = finding.span.map(|span| parsed.document().uses(span)).unwrap_or_default();
     let related = |span| Related { file: finding.file, span, message: "used here".into() };
     finding.related.extend(uses.into_iter().take(MAX_USES).map(related));
 }

@@ -72,9 +72,8 @@ pub(crate) struct DeployedClient {
 
 impl DeployedClient {
     /// Returns the part that holds the client's settings.
-    pub(crate) fn document(&self) -> &Client {
-        let (_, document) = &self.config;
-        document
+    pub(crate) fn configured(&self) -> &Client {
+        &self.config.1
     }
 
     /// Whether the file at an absolute path configures the client or its worker.
@@ -86,7 +85,7 @@ impl DeployedClient {
 /// The configuration of any client or broker, with its roles.
 pub(crate) struct Configuration {
     pub(crate) task: Arc<Task>,
-    pub(crate) document: Client,
+    pub(crate) client: Client,
     pub(crate) roles: Vec<Role>,
 }
 
@@ -95,7 +94,7 @@ impl Configuration {
         let file = &inventory.files[id.file];
         Self {
             task: Arc::clone(&file.task),
-            document: file.part(id).clone(),
+            client: file.part(id).clone(),
             roles: file.client(id).classification.roles(),
         }
     }
@@ -127,21 +126,21 @@ impl DeployedClients {
         is_wanted: impl Fn(&PathBuf) -> bool,
     ) -> Self {
         let Inventory { files, links, cache, .. } = inventory;
-        let document = |id: ClientId| id.document(files);
-        let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).clone());
+        let client_of = |id: ClientId| id.client(files);
+        let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), client_of(id).clone());
         let is_affected = |id: &ClientId| files[id.file].affected[id.part];
         let paths = |id: ClientId| {
-            let sources = document(id).layered().into_iter().flat_map(LayeredClient::sources);
-            sorted_unique(sources.chain([document(id).source()]).map(|source| cache.path(source)))
+            let sources = client_of(id).layered().into_iter().flat_map(LayeredClient::sources);
+            sorted_unique(sources.chain([client_of(id).source()]).map(|source| cache.path(source)))
         };
 
         let requested = files.iter().filter(|file| file.interest == Interest::Requested);
-        let requested: HashSet<_> = requested.map(|file| cache.path(file.document.source())).collect();
+        let requested: HashSet<_> = requested.map(|file| cache.path(file.parsed.source())).collect();
         let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
 
         // Find the brokers and consumers that a producer may work with.
         let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
-        let broker = with_role(files, named, Role::Broker).first().map(|id| document(*id));
+        let broker = with_role(files, named, Role::Broker).first().map(|id| client_of(*id));
         let services = ServiceClients::of(files);
         let loaders = LoaderIndex::new(files);
         let named_consumers = with_role(files, named, Role::Consumer);
@@ -160,7 +159,7 @@ impl DeployedClients {
             .collect();
         let named_configurations = named
             .iter()
-            .map(|id| cache.path(files[id.file].document.source()))
+            .map(|id| cache.path(files[id.file].parsed.source()))
             .map(|path| (path.clone(), own_configurations(&path, &clients, inventory)))
             .collect();
 
@@ -176,7 +175,7 @@ impl DeployedClients {
 
             for listed in producer_rows(list_every_client(file, context)) {
                 let id = ClientId { file: index, part: listed.part };
-                let in_file = document(id).brokers().iter().map(|part| &file.parts()[*part]);
+                let in_file = client_of(id).brokers().iter().map(|part| &file.parts()[*part]);
                 let brokers = match (context.options(&file.task).facts, broker) {
                     (given, _) if given != *BrokerFacts::NONE => given,
                     (_, Some(broker)) => BrokerFacts::of_broker(broker),
@@ -189,7 +188,7 @@ impl DeployedClients {
                 let (pairing, consumers) = match (&named_input, neighbours.remove(&id)) {
                     (Some(consumers), _) => (Pairing::Known, consumers.clone()),
                     (None, Some(consumers)) => (Pairing::Nearby, loaders.with_consumers_in_code(&consumers)),
-                    (None, None) => services.consumers_of(id, document(id)),
+                    (None, None) => services.consumers_of(id, client_of(id)),
                 };
                 let has_affected_consumer = consumers.iter().any(is_affected);
 
@@ -207,13 +206,13 @@ impl DeployedClients {
                     config: with_task(id),
                     loaders: loaders.of(id).map(|loader| Configuration::of(loader, inventory)).collect(),
                     has_unseen_reader: loaders.of(id).next().is_some()
-                        && may_pass_timeout_unseen(document(id), cache),
+                        && may_pass_timeout_unseen(client_of(id), cache),
                     loaded_files: Vec::new(),
                     worker: worker.map(with_task),
                     brokers,
                     is_seen_in_transactions: paths(id).iter().any(|path| members.contains(path))
-                        && sends_in_transactions(document(id), cache),
-                    path: cache.path(document(id).source()),
+                        && sends_in_transactions(client_of(id), cache),
+                    path: cache.path(client_of(id).source()),
                     files: paths(id),
                     requested_files: paths(id).into_iter().filter(|path| requested.contains(path)).collect(),
                     worker_files: worker.map(paths).unwrap_or_default(),
@@ -279,8 +278,7 @@ impl<'a> Neighbours<'a> {
         for group in pairs.chain(ClientGroup::all(files, links, context)) {
             match group {
                 ClientGroup::Cluster([producer, broker]) => {
-                    let document = broker.document(files);
-                    neighbours.brokers.entry(producer).or_default().push(document);
+                    neighbours.brokers.entry(producer).or_default().push(broker.client(files));
                 }
                 ClientGroup::Files(members) | ClientGroup::Pipeline(members, _) => {
                     for producer in with_role(files, &members, Role::Producer) {
@@ -355,7 +353,7 @@ fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory
 }
 
 fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<PathBuf> {
-    let declared = files.iter().filter(|file| file.is_declared).map(|file| &file.document);
+    let declared = files.iter().filter(|file| file.is_declared).map(|file| &file.parsed);
     let clients = declared.clone().flat_map(|file| file.parts()).filter_map(Client::declared);
     let loaded: HashSet<_> =
         clients.flat_map(|client| &client.files).map(|layer| layer.file.name()).collect();
@@ -369,8 +367,8 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
     let mut positions = HashMap::<_, Vec<usize>>::new();
     for client in clients {
         let listed = &client.listed;
-        let (_, document) = &client.config;
-        let settings = document.entries().filter(|entry| may_affect_window(entry.key)).map(|entry| {
+        let (_, configured) = &client.config;
+        let settings = configured.entries().filter(|entry| may_affect_window(entry.key)).map(|entry| {
             (
                 entry.key.to_owned(),
                 entry.marked_value().to_owned(),
@@ -382,14 +380,14 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
             (listed.id(), listed.location(), listed.title(), listed.unread.clone()),
             settings.collect::<Vec<_>>(),
             listed.guarantees.iter().map(|guarantee| guarantee.answer.holds).collect::<Vec<_>>(),
-            document.layered().is_some_and(LayeredClient::is_open),
+            configured.layered().is_some_and(LayeredClient::is_open),
         );
 
         let equal = positions.entry(key).or_default();
         let is_same = |index: &&usize| {
             let earlier = &merged[**index];
             // A Flink job and a worker have inputs that are not settings of the client.
-            Host::of(document) != Some(Host::Flink)
+            Host::of(configured) != Some(Host::Flink)
                 && client.worker.is_none()
                 && (&earlier.brokers, earlier.listed.releases, earlier.listed.evidence)
                     == (&client.brokers, listed.releases, listed.evidence)
@@ -404,7 +402,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
         if client.pairing == earlier.pairing {
             earlier.consumers.extend(client.consumers);
         }
-        if document.declared().is_some() {
+        if configured.declared().is_some() {
             earlier.merged.push(client.id);
         }
         earlier.variants.push(client.config);

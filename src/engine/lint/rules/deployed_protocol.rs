@@ -89,7 +89,7 @@ fn production_is_composed_with_fallback(deployed: &[Deployed<'_>], inventory: &I
     let composed_for = |stage: Stage| {
         deployed.iter().filter(move |copy| {
             inventory.named(&copy.container.manifest).is_some_and(|file| {
-                is_compose(file.document.source())
+                is_compose(file.parsed.source())
                     && file.task.path_stage(&file.task.applied.project.here) == stage
             })
         })
@@ -150,7 +150,7 @@ fn index_by_module(Inventory { files, .. }: &Inventory) -> HashMap<&Path, Vec<De
         if let Some(module) = client.deployment.module.as_deref()
             && let Some(container) = &client.deployment.container
         {
-            let part = id.document(files);
+            let part = id.client(files);
             by_module.entry(module).or_default().push(Deployed { part, client, container });
         }
     }
@@ -169,7 +169,7 @@ const fn runs_in_workload(client: &LayeredClient) -> bool {
 /// Whether a container is in a manifest whose path names no stage before production. Compose files are for laptops too.
 fn may_be_production_workload(container: &ContainerId, inventory: &Inventory) -> bool {
     let Some(file) = inventory.named(&container.manifest) else { return true };
-    !is_compose(file.document.source()) && !file.task.path_stage(&file.task.applied.project.here).is_early()
+    !is_compose(file.parsed.source()) && !file.task.path_stage(&file.task.applied.project.here).is_early()
 }
 
 impl Deployed<'_> {

@@ -171,13 +171,13 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
 
 /// Returns the read and unread clients of a file, each with its service.
 fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Client, ServiceName<'_>)> {
-    let parts = file.classification.zip_clients(&file.document).filter(|(part, kind)| {
+    let parts = file.classification.zip_clients(&file.parsed).filter(|(part, kind)| {
         file.has_clients()
             && kind.roles() != [Role::Broker]
             && part.layered().is_none_or(|client| !client.is_test)
     });
     let unread = unread::required_unread_clients(file)
-        .map(|(_, identity)| (file.document.whole(), identity.service_name()));
+        .map(|(_, identity)| (file.parsed.whole(), identity.service_name()));
     parts.map(|(part, _)| (part, part.identity().service_name())).chain(unread)
 }
 
@@ -219,7 +219,7 @@ fn add_finding(
         report.files.insert(
             id,
             ReportedFile {
-                document: Arc::new(document.into()),
+                parsed: Arc::new(document.into()),
                 role: Kind::NotKafka.name(),
                 roles: Vec::new(),
                 role_because: "it declares requirements".into(),

@@ -88,7 +88,7 @@ pub(crate) fn check_requirements_and_gaps(
         let not_read = |requirement: &Arc<Requirement>| {
             requirement.unverified_finding(id, gap, Some(unread_key(file, gap)))
         };
-        let requirements = select_requirements(file, file.document.whole(), identity, inventory, lookup);
+        let requirements = select_requirements(file, file.parsed.whole(), identity, inventory, lookup);
         findings.extend(requirements.iter().filter_map(not_read));
     }
     if fails_on_gaps {
@@ -98,7 +98,7 @@ pub(crate) fn check_requirements_and_gaps(
         }
     }
 
-    let clients = file.task.applied.releases_for_file(&file.document).clients;
+    let clients = file.task.applied.releases_for_file(&file.parsed).clients;
     for finding in &mut findings {
         finding.clients = clients;
     }
@@ -204,18 +204,18 @@ pub(crate) fn window_gap_finding(
     inventory: &Inventory,
     lookup: &Lookup,
 ) -> Option<Finding> {
-    let LoadedFile { task, document, .. } = &inventory.files[client.file];
+    let LoadedFile { task, parsed: file, .. } = &inventory.files[client.file];
     let details = Details::new([(Argument::Fault, gap.reason.clone())]);
     let finding = Finding {
         client,
-        clients: task.applied.releases_for_file(document).clients,
+        clients: task.applied.releases_for_file(file).clients,
         ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
     };
     lookup.fails_on_unchecked(&task.applied.project).then_some(finding)
 }
 
 fn unread_key(file: &LoadedFile, gap: &Gap) -> ClientKey {
-    ClientKey::Unread { path: file.document.source().name().into(), span: gap.span, role: gap.role }
+    ClientKey::Unread { path: file.parsed.source().name().into(), span: gap.span, role: gap.role }
 }
 
 /// Whether the command line or the project of any loaded file has requirements.
@@ -281,7 +281,7 @@ fn contributing_paths(file: &RenderedFile, inventory: &Inventory) -> Vec<PathBuf
             part.identity().rendered.is_none() && !name.is_empty() && words.contains(name)
         };
         let mentioned = inventory.files.iter().filter(|other| other.parts().iter().any(is_mentioned));
-        paths.extend(mentioned.map(|other| inventory.cache.path(other.document.source())));
+        paths.extend(mentioned.map(|other| inventory.cache.path(other.parsed.source())));
     }
     paths
 }
@@ -353,7 +353,7 @@ fn list_parts(
         unread_role: gap.role,
         is_outside_source: gap.is_outside,
         keys: vec![unread_key(file, gap)],
-        ..ListedClient::unresolved(file.document.whole(), gap.span, gap.reason.clone(), evidence)
+        ..ListedClient::unresolved(file.parsed.whole(), gap.span, gap.reason.clone(), evidence)
     }));
     clients
 }

@@ -90,7 +90,7 @@ impl<'a> ClientGroup<'a> {
         };
         log::debug!(
             "checked together: {:?}",
-            members.iter().map(|id| files[id.file].document.source().name()).collect::<Vec<_>>()
+            members.iter().map(|id| files[id.file].parsed.source().name()).collect::<Vec<_>>()
         );
 
         let mut options: Options = context.options(&files[members[0].file].task);
@@ -108,7 +108,7 @@ impl<'a> ClientGroup<'a> {
             let task = &file.task;
             options.rules.add(task.applied.selection.rules);
             if has_files && !is_one_client(id, files) {
-                let releases = task.applied.releases_for_file(&file.document).clients;
+                let releases = task.applied.releases_for_file(&file.parsed).clients;
                 targets.extend(context.target(task, &file.rule_input(id.file), releases).group_members());
             } else {
                 let releases = task.applied.releases_for(file.part(id)).clients;
@@ -144,9 +144,9 @@ fn checked_files(files: &[LoadedFile]) -> impl Iterator<Item = (usize, &LoadedFi
 fn multi_file_applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<ClientId>> {
     let mut members = Vec::new();
     for (file, loaded) in checked_files(files) {
-        for (part, document) in loaded.parts().iter().enumerate() {
-            if let Some(name) = document.layered().and_then(|client| client.application.id.as_deref()) {
-                members.push(((name, document.profile()), ClientId { file, part }));
+        for (part, client) in loaded.parts().iter().enumerate() {
+            if let Some(name) = client.layered().and_then(|layered| layered.application.id.as_deref()) {
+                members.push(((name, client.profile()), ClientId { file, part }));
             }
         }
     }

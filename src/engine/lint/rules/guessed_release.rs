@@ -105,13 +105,9 @@ pub(super) fn downgrade_for_guessed_release(
 
 /// Downgrades the findings about unknown keys if the client's release is newer than all known releases.
 /// `is_java_newer` specifies whether the file's Java clients have such a release.
-pub(super) fn downgrade_for_newer_release(
-    document: &ParsedFile,
-    is_java_newer: bool,
-    findings: &mut [Finding],
-) {
+pub(super) fn downgrade_for_newer_release(file: &ParsedFile, is_java_newer: bool, findings: &mut [Finding]) {
     for finding in findings {
-        let Some(part) = document.clients().get(finding.client.part) else { continue };
+        let Some(part) = file.clients().get(finding.client.part) else { continue };
         let is_newer = match part.non_java() {
             Some(client) => client.release_source == ReleaseSource::Newer,
             None => is_java_newer,
@@ -217,6 +213,6 @@ fn spans(finding: &Finding) -> impl Iterator<Item = Option<Span>> {
 }
 
 /// Whether the part of the file that contains a finding declares its release.
-fn declares_release(document: &ParsedFile, finding: &Finding) -> bool {
-    finding.span.and_then(|span| document.part_at(span.start)).unwrap_or(document.whole()).release().is_some()
+fn declares_release(file: &ParsedFile, finding: &Finding) -> bool {
+    finding.span.and_then(|span| file.part_at(span.start)).unwrap_or(file.whole()).release().is_some()
 }

@@ -88,7 +88,7 @@ impl<'a> Member<'a> {
     pub(super) fn file_name(self) -> &'a str {
         self.declared()
             .and_then(|client| client.own_files().next())
-            .unwrap_or(self.file.document.source())
+            .unwrap_or(self.file.parsed.source())
             .file_name()
     }
 

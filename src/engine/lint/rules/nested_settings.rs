@@ -44,10 +44,10 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<Finding> {
         return Vec::new();
     }
 
-    let document = &*file.document;
-    let before = expected.map_or_else(|| classify(document), |role| classify_as(document, role, "")).roles();
+    let parsed = &*file.parsed;
+    let before = expected.map_or_else(|| classify(parsed), |role| classify_as(parsed, role, "")).roles();
     let now = file.classification.roles();
-    let span = document.document().entries().next().map(|entry| entry.span());
+    let span = parsed.document().entries().next().map(|entry| entry.span());
     let requirements = outer.requirements_of(path, Some(file.parts()[0].identity().service_name()));
 
     let hidden = requirements.iter().filter_map(|requirement| {
@@ -93,7 +93,7 @@ pub(super) fn overruled_releases(
             _ => Some(selection.clients),
         }
     } else {
-        let path = inventory.cache.path(file.document.source());
+        let path = inventory.cache.path(file.parsed.source());
         release_of(part.layered()?.library, applied.built_file(&path).parent()?, &inventory.cache)
             .map(|selected| selected.release.releases)
     };

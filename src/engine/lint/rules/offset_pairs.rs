@@ -27,24 +27,24 @@ pub(super) struct ServiceClients<'a>(HashMap<&'a str, Vec<Member<'a>>>);
 struct Member<'a> {
     id: ClientId,
     role: Role,
-    document: &'a Client,
+    configured: &'a Client,
 }
 
 impl<'a> ServiceClients<'a> {
     pub(super) fn of(files: &'a [LoadedFile]) -> Self {
         let mut services = HashMap::<_, Vec<_>>::new();
         for (file, loaded) in files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
-            for (part, document) in loaded.parts().iter().enumerate() {
+            for (part, client) in loaded.parts().iter().enumerate() {
                 let is_left_out =
-                    |client: &LayeredClient| client.is_unused || client.is_test || client.is_unattached();
-                if document.layered().is_some_and(is_left_out) {
+                    |layered: &LayeredClient| layered.is_unused || layered.is_test || layered.is_unattached();
+                if client.layered().is_some_and(is_left_out) {
                     continue;
                 }
 
                 let id = ClientId { file, part };
                 let roles = loaded.client(id).classification.roles();
-                let members = roles.into_iter().map(|role| Member { id, role, document });
-                services.entry(&*document.identity().service).or_default().extend(members);
+                let members = roles.into_iter().map(|role| Member { id, role, configured: client });
+                services.entry(&*client.identity().service).or_default().extend(members);
             }
         }
         Self(services)
@@ -53,13 +53,14 @@ impl<'a> ServiceClients<'a> {
     pub(super) fn consumers_of(&self, id: ClientId, producer: &Client) -> (Pairing, Vec<ClientId>) {
         let mut peers = self.0.get(&*producer.identity().service).cloned().unwrap_or_default();
         if let Some(client) = producer.layered() {
-            peers.retain(|peer| peer.document.layered().is_none_or(|other| may_run_together(other, client)));
+            peers
+                .retain(|peer| peer.configured.layered().is_none_or(|other| may_run_together(other, client)));
         }
 
         // Every client has a link to each call in its module, so the calls of other producers are ruled out first.
         let other_producers = peers.iter().filter(|peer| peer.role == Role::Producer && peer.id != id);
         let links = other_producers
-            .filter_map(|peer| peer.document.layered())
+            .filter_map(|peer| peer.configured.layered())
             .flat_map(|client| &client.commits.offset_links);
         let taken: Vec<_> = links.filter(|link| link.is_certain).map(|link| &link.route).collect();
 
@@ -93,10 +94,12 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
     let mut certain = Vec::new();
     let mut possible = Vec::new();
     for peer in peers.iter().filter(|peer| peer.role == role) {
-        let mut links = peer.document.layered().into_iter().flat_map(|client| &client.commits.offset_links);
+        let mut links = peer.configured.layered().into_iter().flat_map(|client| &client.commits.offset_links);
         match links.find(|link| link.route == *route) {
             Some(link) if link.is_certain => certain.push(peer.id),
-            Some(_) if role == Role::Consumer || peer.document.has_transactional_id() => possible.push(peer),
+            Some(_) if role == Role::Consumer || peer.configured.has_transactional_id() => {
+                possible.push(peer)
+            }
             _ => {}
         }
     }
@@ -104,7 +107,7 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
         return (certain, true);
     }
 
-    let name = |peer: &Member<'_>| peer.document.identity().id(Some(role), None);
+    let name = |peer: &Member<'_>| peer.configured.identity().id(Some(role), None);
     let is_one_client = possible.iter().all(|peer| name(peer) == name(possible[0]));
     (possible.iter().map(|peer| peer.id).collect(), is_one_client)
 }

@@ -27,7 +27,7 @@ pub(crate) fn downgrade_if_production_sets_key(finding: &mut Finding, part: &Cli
             continue;
         }
 
-        let other_part = id.document(files);
+        let other_part = id.client(files);
         let mut profiles = other_part.profile().into_iter().flat_map(|names| names.split(','));
         if let Some(profile) = profiles.find(|name| Stage::of_any_word(name) == Stage::Production)
             && other_part.entries().any(|entry| entry.key.ends_with(key.as_str()))

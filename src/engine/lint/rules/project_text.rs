@@ -30,7 +30,7 @@ pub(crate) fn stands_despite_lookups(
 ) -> bool {
     let Some(span) = finding.span else { return true };
     let Some(key) = finding.key_that_code_may_read() else { return true };
-    let source = file.document.locate(span).0;
+    let source = file.parsed.locate(span).0;
     if source.name() == STDIN || is_source_code(source.name()) {
         return true;
     }
@@ -101,7 +101,7 @@ fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Client) -> 
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
 pub(crate) fn downgrade_if_login_is_supplied(finding: &mut Finding, file: &LoadedFile, files: &Files) {
-    let source = file.document.source();
+    let source = file.parsed.source();
     if !finding.lacks_login() || source.name() == STDIN {
         return;
     }

@@ -90,18 +90,13 @@ impl<'a> Siblings<'a> {
 
     fn brokers(&self) -> Vec<(ClientId, &'a Client)> {
         let parts = self.members.iter().flat_map(|&member| {
-            member
-                .file
-                .parts()
-                .iter()
-                .enumerate()
-                .map(move |(part, document)| (member.with_part(part), document))
+            member.file.parts().iter().enumerate().map(move |(part, client)| (member.with_part(part), client))
         });
-        let is_broker = |(member, document): &(Member<'_>, &Client)| {
-            let is_plain_broker = || member.role() == Some(Role::Broker) && !is_only_controller(document);
-            document.client_kind() == Some(ClientKind::Broker) || is_plain_broker()
+        let is_broker = |(member, client): &(Member<'_>, &Client)| {
+            let is_plain_broker = || member.role() == Some(Role::Broker) && !is_only_controller(client);
+            client.client_kind() == Some(ClientKind::Broker) || is_plain_broker()
         };
-        parts.filter(is_broker).map(|(member, document)| (member.id, document)).collect()
+        parts.filter(is_broker).map(|(member, client)| (member.id, client)).collect()
     }
 
     /// Pairs each producer with a broker that it probably uses. Such a broker advertises the producer's bootstrap
@@ -109,10 +104,10 @@ impl<'a> Siblings<'a> {
     pub(super) fn producers_with_brokers(&self) -> Vec<[ClientId; 2]> {
         let brokers = self.brokers();
         let mut pairs = Vec::new();
-        for (broker, document) in &brokers {
-            let advertised = advertised_addresses(document);
+        for (broker, configured) in &brokers {
+            let advertised = advertised_addresses(configured);
             let is_advertised = |address: &&str| advertised.contains(address);
-            let serves_everyone = brokers.len() == 1 && advertised.is_empty() && !document.is_part();
+            let serves_everyone = brokers.len() == 1 && advertised.is_empty() && !configured.is_part();
             let uses = |file: Member<'_>| {
                 bootstrap_servers(file).is_some_and(|servers| servers.iter().any(is_advertised))
                     || serves_everyone
@@ -199,7 +194,7 @@ impl SiblingSearch {
         // Standard input without a file name is not in any directory.
         let requested = members.clone().filter(|file| {
             (file.interest == Interest::Requested || (file.is_declared && file.affected[file.id.part]))
-                && reader::is_candidate(file.document.source().file_name())
+                && reader::is_candidate(file.parsed.source().file_name())
         });
         let with_window = members.clone().filter(|file| sized_writers.contains(file.name()));
         let with_partner = requested.clone().filter(|file| may_have_partner(*file)).chain(with_window);

@@ -256,7 +256,7 @@ impl Sizing {
         let is_sized_separately = |query: &Query| {
             let Some(writer) = query.writer() else { return false };
             // The saved window of one environment or class must not hide the others that load the file.
-            if writer.document.declared().is_some() || has_window_for_another_file(query, &named) {
+            if writer.configured.declared().is_some() || has_window_for_another_file(query, &named) {
                 return has_unsaved;
             }
             let is_loaded_streams = writer.role == Role::Streams && query.involves_code();

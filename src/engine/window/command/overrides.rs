@@ -60,13 +60,13 @@ impl Sizing {
         let listing = Listing::with_overrides(&self.scope(roots, profiles))?;
         let mut overrides = HashMap::<_, Vec<_>>::new();
         for owner in owners {
-            let path = normalize_path(self.here.join(owner.document.source().name()));
-            let label = owner.document.label();
+            let path = normalize_path(self.here.join(owner.configured.source().name()));
+            let label = owner.configured.label();
             let listed = listing.producers.reading(&path).filter(|client| client.path == path);
 
-            for client in listed.filter(|client| client.document().label() == label) {
-                let consumers = client.consumers.iter().map(|(_, document)| document);
-                let clients = [client.document()].into_iter().chain(consumers).filter_map(Client::layered);
+            for client in listed.filter(|client| client.configured().label() == label) {
+                let consumers = client.consumers.iter().map(|(_, client)| client);
+                let clients = [client.configured()].into_iter().chain(consumers).filter_map(Client::layered);
                 overrides
                     .entry(owner.key())
                     .or_default()

@@ -30,7 +30,11 @@ impl<'a> Preview<'a> {
             names.push(&client.input.shown);
             // A window that is saved for one environment covers the others that load its first own file.
             names.extend(
-                client.document.declared().and_then(|declared| declared.own_files().next()).map(Source::name),
+                client
+                    .configured
+                    .declared()
+                    .and_then(|declared| declared.own_files().next())
+                    .map(Source::name),
             );
         }
 
@@ -84,7 +88,7 @@ impl<'a> Preview<'a> {
 
         let mut notes = Vec::new();
         for finding in &report.findings {
-            let file = &report.file(finding.file).document;
+            let file = &report.file(finding.file).parsed;
             let is_sized = queries.iter().any(|query| query.is_affected_by(finding, file));
             if finding.severity < Severity::Warning
                 || finding.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT

@@ -368,8 +368,8 @@ fn unused_name(base: String, declared: &[LocatedPipeline], planned: &[Target]) -
 
 /// Names a pipeline after its service. A service that is only a path loses its extension.
 fn default_name(writer: &Participant) -> String {
-    let identity = writer.document.identity();
-    let file = writer.document.source().file_name();
+    let identity = writer.configured.identity();
+    let file = writer.configured.source().file_name();
     let service = identity.service_name().short;
     match service {
         "" | "." => slash_path(&Path::new(file).with_extension("")),

@@ -60,7 +60,7 @@ impl<'a> WindowFiles<'a> {
         let mut classes = HashSet::new();
         let mut loaded = BTreeMap::new();
         for writer in unsaved.filter_map(|query| query.writer()).filter(|writer| writer.is_in_main_code()) {
-            classes.insert(sizing.absolute(writer.document.source().name()));
+            classes.insert(sizing.absolute(writer.configured.source().name()));
             loaded
                 .extend(writer.always_loaded_files().map(|file| (sizing.absolute(file.name()), writer.role)));
         }
@@ -100,12 +100,12 @@ impl<'a> WindowFiles<'a> {
             .map(|path| files::named_input(display_path(path, &sizing.here).as_ref(), &sizing.here));
         let (loaded, _) = load_clients(sizing.sizer(&[])?.lookup, inputs.collect(), &mut NoNotices)?;
 
-        for (task, document) in loaded {
+        for (task, file) in loaded {
             // A declared client is loaded under the file of its environment, but takes the role of its base file.
-            let declared = document.clients().iter().filter_map(Client::declared);
+            let declared = file.clients().iter().filter_map(Client::declared);
             let layers = declared.flat_map(|client| &client.files).map(|layer| layer.file.name());
             for name in sorted_unique(layers.chain([&*task.input.shown])) {
-                self.by_role_file.entry(sizing.absolute(name)).or_default().push(Arc::clone(&document));
+                self.by_role_file.entry(sizing.absolute(name)).or_default().push(Arc::clone(&file));
             }
         }
         Ok(())
@@ -147,14 +147,14 @@ impl<'a> WindowFiles<'a> {
     /// paths, which covers the most environments.
     fn own_file(&self, writer: &Participant) -> PathBuf {
         if !self.has_profile
-            && let Some(client) = writer.document.declared()
+            && let Some(client) = writer.configured.declared()
         {
             let mut own_files = client.own_files().map(|file| self.sizing.absolute(file.name()));
             if let Some(file) = own_files.find(|file| self.requested().any(|path| file.starts_with(path))) {
                 return file;
             }
         }
-        self.sizing.absolute(writer.document.source().name())
+        self.sizing.absolute(writer.configured.source().name())
     }
 
     /// Returns the paths of the command line that may have a writer.
@@ -172,14 +172,14 @@ impl<'a> WindowFiles<'a> {
         }
 
         let is_inferred = |part: &Client| part.layered().is_some_and(|client| client.inference.is_some());
-        let changes = |document: &ParsedFile| {
-            let detected = classify(document);
-            detected.roles() != classify_as(document, writer.role, "").roles()
+        let changes = |parsed: &ParsedFile| {
+            let detected = classify(parsed);
+            detected.roles() != classify_as(parsed, writer.role, "").roles()
                 || detected.is_prefixed
-                || document.parts().iter().any(is_inferred)
+                || parsed.parts().iter().any(is_inferred)
         };
 
         let mut affected = self.by_role_file.get(file).into_iter().flatten();
-        writer.role == Role::MirrorMaker || affected.any(|document| changes(document))
+        writer.role == Role::MirrorMaker || affected.any(|parsed| changes(parsed))
     }
 }

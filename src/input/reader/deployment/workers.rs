@@ -180,12 +180,12 @@ fn members_in_directory(directory: &Path, markers: &[&str], files: &Files) -> Ve
 fn members_in_file(path: &Path, files: &Files) -> Arc<Vec<ConnectMember>> {
     files.cached(path, || {
         if let Some(deployment) = &*deployment(path, files) {
-            let document = deployment.to_file();
-            let parts = document.parts().iter().zip(&deployment.clusters);
+            let file = deployment.to_file();
+            let parts = file.parts().iter().zip(&deployment.clusters);
             return parts.filter_map(|(part, cluster)| ConnectMember::of(part, cluster.clone())).collect();
         }
-        let Ok(document) = files.parsed(path) else { return Vec::new() };
-        document.clients().iter().filter_map(|part| ConnectMember::of(part, None)).collect()
+        let Ok(file) = files.parsed(path) else { return Vec::new() };
+        file.clients().iter().filter_map(|part| ConnectMember::of(part, None)).collect()
     })
 }
 

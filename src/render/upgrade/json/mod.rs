@@ -50,7 +50,7 @@ pub(super) fn write_diff<'a>(report: &'a DiffReport<'a>, out: &mut dyn Write) ->
 }
 
 fn file_side_json(client_ref: &ClientRef<'_>, release: Version) -> EndJson {
-    EndJson::File { path: client_ref.document.source().name().to_owned(), client: release.to_string() }
+    EndJson::File { path: client_ref.configured.source().name().to_owned(), client: release.to_string() }
 }
 
 /// The JSON field names for the two sides of a comparison: `from` and `to`, or `left` and `right`.
@@ -87,14 +87,14 @@ fn upgraded_client_json<'a>(
     });
     let steps = steps.collect();
 
-    let adopt = client.adopt.iter().map(|entry| client_ref.document.entry(*entry));
+    let adopt = client.adopt.iter().map(|entry| client_ref.configured.entry(*entry));
     let adopt = adopt
         .map(|entry| AdoptJson { key: file_secrets.scrub(entry.raw_key()).into_owned(), line: entry.line })
         .collect();
     let changes = changes_json(SideLabels::FromTo, both, &client.changes, file_secrets);
 
     FileJson {
-        path: client_ref.document.source().name(),
+        path: client_ref.configured.source().name(),
         role: client_ref.role.name(),
         ends: SideLabels::FromTo
             .label([client.from, client.to].map(|version| EndJson::Release(version.to_string()))),
@@ -105,17 +105,17 @@ fn upgraded_client_json<'a>(
             .lines
             .iter()
             .zip(client.pins.key_value_pairs())
-            .map(|(pin, (key, _))| pin_json(pin, client_ref.document.name_of(&key)))
+            .map(|(pin, (key, _))| pin_json(pin, client_ref.configured.name_of(&key)))
             .collect(),
         unpinnable: client.pins.unpinnable.iter().map(unpinnable_json).collect(),
         brokers: client.brokers.iter().map(requirement_json).collect(),
         java: client.java.as_ref().map(requirement_json),
         client_name: client_ref.inner.map(|inner| inner.qualified_name()),
         client_of: client_ref.inner.map(|inner| inner.of.to_owned()),
-        name: client_ref.document.layered().and_then(|client| client.name.as_deref()),
-        service: &client_ref.document.identity().service,
+        name: client_ref.configured.layered().and_then(|client| client.name.as_deref()),
+        service: &client_ref.configured.identity().service,
         id: client_ref.id(),
-        profile: client_ref.document.profile(),
+        profile: client_ref.configured.profile(),
         open: client.changes.open_reasons(),
         steps,
         wanted: client.granted.iter().map(wanted_guarantee_json).collect(),
@@ -134,11 +134,11 @@ fn compared_client_json<'a>(
         SideLabels::LeftRight,
         [left, right],
         &client.changes,
-        &Secrets::of_client(right.document),
+        &Secrets::of_client(right.configured),
     );
 
     FileJson {
-        path: right.document.source().name(),
+        path: right.configured.source().name(),
         role: right.role.name(),
         ends: SideLabels::LeftRight
             .label([file_side_json(left, client.on[0]), file_side_json(right, client.on[1])]),
@@ -150,10 +150,10 @@ fn compared_client_json<'a>(
         java: None,
         client_name: right.inner.map(|inner| inner.qualified_name()),
         client_of: right.inner.map(|inner| inner.of.to_owned()),
-        name: right.document.layered().and_then(|client| client.name.as_deref()),
-        service: &right.document.identity().service,
+        name: right.configured.layered().and_then(|client| client.name.as_deref()),
+        service: &right.configured.identity().service,
         id: right.id(),
-        profile: right.document.profile(),
+        profile: right.configured.profile(),
         open: client.changes.open_reasons(),
         steps: Vec::new(),
         wanted: Vec::new(),
@@ -180,7 +180,7 @@ fn changes_json(
     file_secrets: &Secrets,
 ) -> ChangesJson {
     let start = |index: usize, end: &Option<Effective<'_>>| {
-        end.as_ref().map(|end| construction_json(clients[index].document, end))
+        end.as_ref().map(|end| construction_json(clients[index].configured, end))
     };
     ChangesJson {
         construction: StartJson {
@@ -240,7 +240,7 @@ fn value_change_json(
 }
 
 fn key_change_json(client_ref: &ClientRef<'_>, change: &KeyChange, file_secrets: &Secrets) -> KeyJson {
-    let entry = client_ref.document.entry(change.entry);
+    let entry = client_ref.configured.entry(change.entry);
     KeyJson {
         key: file_secrets.scrub(entry.raw_key()).into_owned(),
         change: change.fate.name(),
@@ -282,6 +282,6 @@ fn wanted_guarantee_json(provided: &ProvidedOn) -> WantedGuaranteeJson {
 }
 
 fn path_if_in_other_file(client_ref: &ClientRef<'_>, entry: usize) -> Option<String> {
-    let name = client_ref.document.entry(entry).source().name();
-    (name != client_ref.document.source().name()).then(|| name.to_owned())
+    let name = client_ref.configured.entry(entry).source().name();
+    (name != client_ref.configured.source().name()).then(|| name.to_owned())
 }

@@ -12,7 +12,7 @@ const OBSOLETE_KEYS: [&str; 4] = ["advertised.host", "advertised.port", "host", 
 /// derives from a Service called `kafka`.
 pub(in crate::analysis::rule) fn check_obsolete_variables(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let Some(container) = file.document.container().filter(|container| container.refuses_port) else {
+    let Some(container) = file.client.container().filter(|container| container.refuses_port) else {
         return;
     };
 
@@ -25,7 +25,7 @@ pub(in crate::analysis::rule) fn check_obsolete_variables(cx: &mut FileContext<'
 
     if container.has_port_of_service
         && !file.has("port")
-        && let Some(first) = file.document.entries().next()
+        && let Some(first) = file.client.entries().next()
     {
         cx.report_at(FileRule::VariableEndsImage, first)
             .keys(["KAFKA_PORT"])

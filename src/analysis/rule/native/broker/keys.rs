@@ -33,7 +33,7 @@ const CLIENT_KEYS: [(KeyId, &str); 16] = [
 
 /// Reports client keys, which a broker ignores, and misspelled broker keys.
 pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         let named = KeyId::named(entry.key);
         if let Some((key, intended)) = CLIENT_KEYS.into_iter().find(|(key, _)| Some(*key) == named) {
             cx.report_at(FileRule::ClientKeyInBroker, entry)

@@ -158,7 +158,7 @@ fn check_controller_listeners(
 /// Checks that brokers connect to each other through a listener that they advertise.
 fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: ClientEntry<'_>) {
     let file = cx.file;
-    let document = cx.file.document;
+    let client = cx.file.client;
     let keys = ["inter.broker.listener.name", "security.inter.broker.protocol"];
     if keys.iter().any(|key| file.is_unknown(key)) {
         return;
@@ -175,7 +175,7 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: ClientEntry
     let is_broker =
         file.value_or("process.roles", "").is_some_and(|roles| roles.is_empty() || roles.contains("broker"));
     let is_complete =
-        document.container().is_none_or(|container| container.is_whole) && !document.has_external_settings();
+        client.container().is_none_or(|container| container.is_whole) && !client.has_external_settings();
     let name = named.or(protocol).map_or("PLAINTEXT", ClientEntry::trimmed_marked_value);
     if is_broker
         && (named.is_some() || is_complete)
@@ -193,7 +193,7 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: ClientEntry
 /// themselves.
 pub(in crate::analysis::rule) fn check_advertised_localhost(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let Some(container) = file.document.container() else { return };
+    let Some(container) = file.client.container() else { return };
     let Some(advertised) = file.known_non_blank(ADVERTISED) else { return };
 
     // Without `listeners`, a listener binds the port that it advertises.

@@ -26,7 +26,7 @@ pub(in crate::analysis::rule) fn check_voters(cx: &mut FileContext<'_>) {
         }
     }
     // An image that is configured only by environment variables has no other source for its controllers.
-    let is_complete = file.document.container().is_some_and(|container| container.is_whole)
+    let is_complete = file.client.container().is_some_and(|container| container.is_whole)
         && ["node.id", "listeners", "controller.listener.names"].iter().all(|key| file.has(key));
     if is_complete && !file.has(VOTERS) && !file.has("controller.quorum.bootstrap.servers") {
         cx.report_at(FileRule::QuorumRefused, roles)

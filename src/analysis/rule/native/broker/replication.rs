@@ -31,14 +31,14 @@ const WORKER_KEYS: [&str; 3] = [
 /// Reports internal topics whose replication factor exceeds the number of brokers in the file.
 pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let nodes = file.document.container().and_then(|container| u64::try_from(container.nodes).ok());
+    let nodes = file.client.container().and_then(|container| u64::try_from(container.nodes).ok());
     let Some(nodes) = nodes.filter(|nodes| *nodes > 0) else { return };
     let brokers = if nodes == 1 { "single broker".to_owned() } else { format!("{nodes} brokers") };
     let is_too_high =
         |key: &&str| number_or_default(file, key, DEFAULT_REPLICAS).is_some_and(|replicas| replicas > nodes);
     let remedy = |keys: &[&str]| {
         let name = |key: &&str| {
-            file.get(key).map_or_else(|| file.document.name_of(key), |set| set.raw_key().to_owned())
+            file.get(key).map_or_else(|| file.client.name_of(key), |set| set.raw_key().to_owned())
         };
         format!("{} to {nodes}", join_and(&keys.iter().map(name).collect::<Vec<_>>()))
     };
@@ -74,7 +74,7 @@ pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<
         }
 
         let variant =
-            if Host::of(file.document) == Some(Host::Strimzi) { Variant::OfOperator } else { variant };
+            if Host::of(file.client) == Some(Host::Strimzi) { Variant::OfOperator } else { variant };
         cx.report_at(FileRule::CopiesAboveBrokers, entry)
             .only_on(enforcing)
             .arg(Argument::Meant, remedy(&[key]))
@@ -94,7 +94,7 @@ pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<
 /// Whether a command in the broker's file creates `topic` on this broker, with at most `nodes` replicas.
 fn is_created_by_command(file: &RuleInput<'_>, topic: &str, nodes: u64) -> bool {
     let Some(listeners) = file.get("advertised.listeners") else { return false };
-    let text = file.document.source().whole_text().replace("\\\n", " ");
+    let text = file.client.source().whole_text().replace("\\\n", " ");
     let commands =
         text.lines().filter_map(|line| line.split('#').next()).flat_map(|line| line.split([';', '&']));
     commands.filter(|command| command.contains("--create")).any(|command| {
@@ -130,18 +130,18 @@ fn number_or_default(file: &RuleInput<'_>, key: &str, default: u64) -> Option<u6
     if let Some(entry) = file.get(key) {
         return entry.trimmed_marked_value().parse().ok();
     }
-    let document = file.document;
+    let client = file.client;
     let is_complete =
-        document.container().is_none_or(|container| container.is_whole) && !document.has_external_settings();
+        client.container().is_none_or(|container| container.is_whole) && !client.has_external_settings();
     // Strimzi's operator names a worker's topics, but does not set their replication factors.
-    let is_strimzi_worker = Host::of(document) == Some(Host::Strimzi) && file.role == Role::ConnectWorker;
+    let is_strimzi_worker = Host::of(client) == Some(Host::Strimzi) && file.role == Role::ConnectWorker;
     (is_complete || is_strimzi_worker).then_some(default)
 }
 
 /// Returns the checked releases for which the broker's release passes `test`. If the broker's release is
 /// unknown, each checked release is tested instead.
 fn broker_releases(cx: &FileContext<'_>, test: impl Fn(Version) -> bool) -> VersionSet {
-    let declared = cx.file.document.release().and_then(|declared| declared.releases.newest());
+    let declared = cx.file.client.release().and_then(|declared| declared.releases.newest());
     let broker = declared.or(cx.options.facts.version);
     cx.clients.iter().filter(|release| test(broker.unwrap_or(*release))).collect()
 }

@@ -20,7 +20,7 @@ const PACKAGE: &str = "org.apache.kafka.connect.";
 /// Reports plugin and config provider classes that are in a Kafka package but do not exist in a checked
 /// release.
 pub(in crate::analysis::rule) fn check_plugin_classes(cx: &mut FileContext<'_>) {
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         let Some((releases, supported, suggestion)) = find_plugin(entry).or_else(|| find_provider(cx, entry))
         else {
             continue;
@@ -119,7 +119,7 @@ pub(in crate::analysis::rule) fn check_serializers(cx: &mut FileContext<'_>) {
     let is_custom =
         |class: &str| !class.ends_with("ByteArraySerializer") && !class.ends_with("ByteArrayDeserializer");
 
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         let converter = match prefix.split(entry.key) {
             Some((ClientType::Producer, "key.serializer") | (ClientType::Consumer, "key.deserializer")) => {
                 "key.converter"

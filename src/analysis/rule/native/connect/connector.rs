@@ -65,11 +65,11 @@ pub(in crate::analysis::rule) fn check_client_prefixes(cx: &mut FileContext<'_>)
     let class = if let Some(written) = cx.file.get("connector.class") {
         written.trimmed_marked_value()
     } else {
-        let supplied = cx.file.document.framework_settings();
+        let supplied = cx.file.client.framework_settings();
         supplied.iter().find(|setting| setting.key == "connector.class").map_or("", |setting| &setting.value)
     };
 
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         if let Some((client, key)) = intended_override(entry.key, class) {
             let override_key = format!("{}override.{}", client.prefix(), key.name());
             cx.report_at(FileRule::ConnectorKeyWithoutOverride, entry).renames_to(&override_key);

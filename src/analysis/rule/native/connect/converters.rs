@@ -70,7 +70,7 @@ pub(in crate::analysis::rule) fn check_registry_url(cx: &mut FileContext<'_>) {
     // With this key, Confluent Cloud supplies its own registry.
     let is_managed =
         file.get("confluent.custom.schema.registry.auto").is_some_and(|entry| entry.may_equal("true"));
-    if is_managed || file.document.has_external_settings() {
+    if is_managed || file.client.has_external_settings() {
         return;
     }
     for class in CONVERTERS.into_iter().filter_map(|key| file.get(key)) {

@@ -22,7 +22,7 @@ pub(in crate::analysis::rule) fn check_legacy_names(cx: &mut FileContext<'_>) {
     let has_history = matches!(database, Some("db2" | "mariadb" | "mysql" | "oracle" | "sqlserver"));
     // A file with both names may be for both versions.
     let is_version_2 = file.has("topic.prefix") && !file.has("database.server.name");
-    if !has_history || !is_version_2 || file.document.entries().any(|entry| entry.key.starts_with(new)) {
+    if !has_history || !is_version_2 || file.client.entries().any(|entry| entry.key.starts_with(new)) {
         return;
     }
     for entry in file.entries_where(|entry| entry.key.starts_with(old)) {
@@ -35,7 +35,7 @@ pub(in crate::analysis::rule) fn check_legacy_names(cx: &mut FileContext<'_>) {
 /// `KafkaSchemaHistory.configure` passes each client only the settings with its prefix.
 pub(super) fn check_client_prefixes(cx: &mut FileContext<'_>) {
     for history in HISTORY_PREFIXES {
-        for entry in cx.file.document.entries() {
+        for entry in cx.file.client.entries() {
             let Some(rest) = entry.key.strip_prefix(history) else { continue };
             let key = KeyId::named(rest.strip_prefix("kafka.").unwrap_or(rest));
             let Some(key) = key.filter(|key| *key != key::BOOTSTRAP_SERVERS) else { continue };

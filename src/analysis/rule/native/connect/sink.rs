@@ -19,7 +19,7 @@ pub(in crate::analysis::rule) fn check_sink_topics(cx: &mut FileContext<'_>) {
     let Some(class) = non_blank_entry(file, "connector.class") else { return };
     // A line with a syntax problem may be the missing setting.
     let is_fully_read =
-        || file.document.problems(&|_| false).is_empty() && !file.document.has_external_settings();
+        || file.client.problems(&|_| false).is_empty() && !file.client.has_external_settings();
     let is_sink = is_connector_kind(class, "Sink");
 
     match (non_blank_entry(file, "topics"), non_blank_entry(file, "topics.regex")) {

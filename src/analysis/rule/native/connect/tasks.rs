@@ -36,7 +36,7 @@ pub(in crate::analysis::rule) fn check_task_clients(
         tasks().filter(|(_, settings)| settings.iter().all(|set| set.key != key::SECURITY_PROTOCOL.name()));
     report_unsecured(cx, &unsecured.map(|(client, _)| client.name()).collect::<Vec<_>>());
 
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         let Some(key) = KeyId::named(entry.key).filter(|key| !key.is_known_to(ClientType::Admin)) else {
             continue;
         };

@@ -27,7 +27,7 @@ pub(in crate::analysis::rule) fn check_aliases(cx: &mut FileContext<'_>) {
                 .arg(Argument::Meant, type_key(first));
         }
 
-        for entry in file.document.entries() {
+        for entry in file.client.entries() {
             if let Some(alias) =
                 extract_alias(entry.key, kind, ".type").filter(|alias| !listed.contains(alias))
             {
@@ -43,7 +43,7 @@ pub(in crate::analysis::rule) fn check_aliases(cx: &mut FileContext<'_>) {
 pub(in crate::analysis::rule) fn check_topic_groups(cx: &mut FileContext<'_>) {
     let Some(listed) = listed_aliases(cx.file, "topic.creation.groups") else { return };
     let mut seen: HashSet<&str> = listed.into_iter().chain(["default"]).collect();
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         let group = entry.key.strip_prefix("topic.creation.").and_then(|rest| rest.split_once('.'));
         if let Some((group, _)) = group.filter(|(group, _)| seen.insert(group)) {
             cx.report_at(FileRule::TopicGroupUnlisted, entry).arg(Argument::Part, group);

@@ -65,10 +65,10 @@ pub(in crate::analysis::rule) fn check_required_keys(cx: &mut FileContext<'_>) {
     let file = cx.file;
     let is_set = |key: &str| {
         file.get(key).is_some_and(|entry| !entry.trimmed_marked_value().is_empty())
-            || file.document.framework_settings().iter().any(|supplied| supplied.key == key)
+            || file.client.framework_settings().iter().any(|supplied| supplied.key == key)
     };
     let Some(brokers) = file.get("bootstrap.servers").filter(|entry| is_set(entry.key)) else { return };
-    if cx.options.complete || file.document.has_external_settings() {
+    if cx.options.complete || file.client.has_external_settings() {
         return;
     }
 

@@ -20,14 +20,14 @@ pub(in crate::analysis::rule) fn is_mirror(file: &RuleInput<'_>) -> bool {
     file.role == Role::MirrorMaker
         || match file.get("connector.class") {
             Some(class) => class.trimmed_marked_value().starts_with("org.apache.kafka.connect.mirror."),
-            None => Host::of(file.document) == Some(Host::Strimzi),
+            None => Host::of(file.client) == Some(Host::Strimzi),
         }
 }
 
 /// Reports a mirror whose target is not the workers' cluster. Workers always write to their own cluster,
 /// whatever target the connectors name.
 pub(in crate::analysis::rule) fn check_target_cluster(cx: &mut FileContext<'_>) {
-    if let Some(span) = cx.file.document.container().and_then(|container| container.elsewhere) {
+    if let Some(span) = cx.file.client.container().and_then(|container| container.elsewhere) {
         cx.report_absent(FileRule::MirrorAwayFromWorkers, "connectCluster").span(span);
     }
 }
@@ -38,7 +38,7 @@ pub(in crate::analysis::rule) fn check_source_alias(cx: &mut FileContext<'_>) {
     if let Some(class) = cx.file.get("connector.class")
         && class.trimmed_marked_value().starts_with("org.apache.kafka.connect.mirror.Mirror")
         && !cx.file.has(ALIAS)
-        && !cx.file.document.has_external_settings()
+        && !cx.file.client.has_external_settings()
     {
         cx.report_at(FileRule::MirrorWithoutSource, class).keys([ALIAS]).arg(Argument::Meant, ALIAS);
     }
@@ -48,8 +48,8 @@ pub(in crate::analysis::rule) fn check_source_alias(cx: &mut FileContext<'_>) {
 /// `MirrorCheckpointTask` derives the names of mirrored topics from its own policy.
 pub(in crate::analysis::rule) fn check_checkpoint_policy(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let document = cx.file.document;
-    let Some(source) = document.container().and_then(|container| container.policy.as_deref()) else { return };
+    let client = cx.file.client;
+    let Some(source) = client.container().and_then(|container| container.policy.as_deref()) else { return };
     let entry = file.get(POLICY);
     let (Some(source), Some(checkpoint)) = (literal(source), file.value_or(POLICY, "")) else { return };
     let [source, checkpoint] =
@@ -57,7 +57,7 @@ pub(in crate::analysis::rule) fn check_checkpoint_policy(cx: &mut FileContext<'_
 
     if source != checkpoint
         && is_mirror(file)
-        && let Some(entry) = entry.or_else(|| document.entries().next())
+        && let Some(entry) = entry.or_else(|| client.entries().next())
     {
         cx.report_at(FileRule::CheckpointsUnderOtherNames, entry)
             .keys([POLICY])
@@ -76,7 +76,7 @@ pub(in crate::analysis::rule) fn check_excluded_topics(cx: &mut FileContext<'_>)
     let is_filter = |entry: ClientEntry<'_>| {
         ["topics.exclude", "topics.blacklist", "topic.filter.class"].iter().any(|name| sets(&entry, name))
     };
-    if !is_mirror(cx.file) || cx.file.document.entries().any(is_filter) {
+    if !is_mirror(cx.file) || cx.file.client.entries().any(is_filter) {
         return;
     }
 

@@ -19,7 +19,7 @@ pub(in crate::analysis::rule) fn check_cluster_aliases(cx: &mut FileContext<'_>)
 
     // Quotes have their own rule.
     let is_name = |alias: &&str| literal(alias).is_some() && !alias.starts_with(['"', '\'']);
-    let entries = cx.file.document.entries();
+    let entries = cx.file.client.entries();
     let unknown =
         entries.filter_map(|entry| Some((unlisted_alias(entry.key, &clusters).filter(is_name)?, entry)));
     for (alias, entries) in group_by_key(unknown) {
@@ -58,7 +58,7 @@ pub(in crate::analysis::rule) fn check_flows_enabled(cx: &mut FileContext<'_>) {
     }
 
     let mut flow_entries = Vec::new();
-    for entry in file.document.entries() {
+    for entry in file.client.entries() {
         let parts = KeyParts::of(entry.key, &clusters);
         // Disabled flows still send heartbeats by default.
         if let MirrorKeyScope::Flow(source, target) = parts.scope
@@ -78,7 +78,7 @@ pub(in crate::analysis::rule) fn check_flows_enabled(cx: &mut FileContext<'_>) {
 
     if let ([source, target, ..], Some(entry)) = (&clusters[..], file.get("clusters"))
         && clusters.iter().all(|cluster| file.has(&format!("{cluster}.bootstrap.servers")))
-        && !file.document.entries().any(|entry| entry.key.contains("->"))
+        && !file.client.entries().any(|entry| entry.key.contains("->"))
     {
         cx.report_at(FileRule::FlowNotEnabled, entry)
             .arg(Argument::Meant, format!("{source}->{target}.enabled=true"))

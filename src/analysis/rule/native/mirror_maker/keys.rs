@@ -33,7 +33,7 @@ const TYPOS: [(&str, &str); 6] = [
 pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
     let clusters = clusters(cx.file);
     let are_clusters_known = known_clusters(cx.file).is_some();
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         check_filter_name(cx, entry);
         let Some(parts) = clusters.as_ref().map(|clusters| KeyParts::of(entry.key, clusters)) else {
             continue;

@@ -52,7 +52,7 @@ pub(in crate::analysis::rule) fn check_record_settings(cx: &mut FileContext<'_>)
         let received: HashMap<usize, KeyId> =
             flows.iter().flat_map(|flow| flow.entries_for_clients(&RECORD_CLIENTS, version)).collect();
         let received_keys: HashSet<&str> = received.values().map(|key| key.name()).collect();
-        for entry in cx.file.document.entries().filter(|entry| !received.contains_key(&entry.index)) {
+        for entry in cx.file.client.entries().filter(|entry| !received.contains_key(&entry.index)) {
             let parts = KeyParts::of(entry.key, &clusters);
             // A key that is also set with the right prefix is just a copy.
             if received_keys.contains(parts.name) {

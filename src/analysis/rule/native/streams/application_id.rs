@@ -14,7 +14,7 @@ use crate::{
 /// Reports an id that cannot be part of a topic name.
 pub(in crate::analysis::rule) fn check_id_characters(cx: &mut FileContext<'_>) {
     let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
-    for entry in cx.file.document.entries().filter(|entry| entry.key == "application.id") {
+    for entry in cx.file.client.entries().filter(|entry| entry.key == "application.id") {
         let is_template =
             entry.known_value().is_none() || entry.marked_value().contains(['{', '<', '%', '$', '#', '(']);
         if !is_template && !entry.trimmed_marked_value().bytes().all(is_legal) {
@@ -38,10 +38,10 @@ pub(in crate::analysis::rule) fn check_shared_id(cx: &mut FileContext<'_>, other
     }
 
     let Some(entry) = file.get("application.id") else { return };
-    let path = other.document.source().name();
+    let path = other.client.source().name();
     // Instances of one application would use the same serdes.
     if ["default.key.serde", "default.value.serde"].into_iter().any(differs)
-        || have_unrelated_names(file.document.source().name(), path)
+        || have_unrelated_names(file.client.source().name(), path)
     {
         cx.report_at(FileRule::ApplicationIdShared, entry)
             .corrects(Correction::sets(entry.key, None))

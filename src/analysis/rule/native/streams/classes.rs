@@ -47,7 +47,7 @@ enum Effect {
 
 /// Reports classes that Streams cannot use, if there is an obvious replacement.
 pub(in crate::analysis::rule) fn check_classes(cx: &mut FileContext<'_>) {
-    for entry in cx.file.document.entries() {
+    for entry in cx.file.client.entries() {
         let Some((intended, releases)) = diagnose_unusable_class(entry, cx.clients) else { continue };
         for version in releases.iter().rev() {
             report(cx, entry, effect_of(entry, version), &intended, VersionSet::one(version));

@@ -82,15 +82,15 @@ fn replication_factor(file: &RuleInput<'_>, facts: &BrokerFacts, version: Versio
 
 fn factor_may_be_set_elsewhere(file: &RuleInput<'_>) -> bool {
     // Spring Cloud Stream's binder passes on a property of its own.
-    let mut sources = file.document.layered().into_iter().flat_map(LayeredClient::sources);
+    let mut sources = file.client.layered().into_iter().flat_map(LayeredClient::sources);
     let names = ["replicationFactor", "replication-factor"];
     may_be_overridden(file, FACTOR)
-        || file.document.has_external_settings()
+        || file.client.has_external_settings()
         || (!file.is_application() && !file.has_bootstrap_servers())
         || sources
             .any(|source| names.iter().any(|name| memmem::find(source.bytes(), name.as_bytes()).is_some()))
 }
 
 fn may_be_overridden(file: &RuleInput<'_>, key: &str) -> bool {
-    file.document.layered().is_some_and(|client| client.may_override(key))
+    file.client.layered().is_some_and(|client| client.may_override(key))
 }

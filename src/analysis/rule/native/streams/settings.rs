@@ -50,7 +50,7 @@ pub(in crate::analysis::rule) fn check_clients(
         for Ignored { entry, because: reason } in
             client.ignored.iter().filter(|ignored| !is_read(ignored.entry))
         {
-            let entry = cx.file.document.entry(*entry);
+            let entry = cx.file.client.entry(*entry);
             // A key that Streams reads itself has an effect although no client receives it: group.protocol.
             if Framework::Streams.valid_values(entry.key, version).is_some() {
                 continue;

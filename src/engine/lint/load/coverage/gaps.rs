@@ -62,7 +62,7 @@ impl Group {
         let section = |start| Self::Section { file: at, start };
         match &evidence.subject {
             Subject::Use(used) => {
-                let path = cache.path(file.document.source());
+                let path = cache.path(file.parsed.source());
                 let required = file.task.applied.project.requirements(&path);
                 Self::Library {
                     service: service_of(&path, cache),
@@ -107,7 +107,7 @@ impl FileGaps {
             for &(at, evidence) in &members {
                 let lines = exceptions
                     .entry(at)
-                    .or_insert_with(|| lines_with_gap_exception(file_at(at).document.document()));
+                    .or_insert_with(|| lines_with_gap_exception(file_at(at).parsed.document()));
                 if let Some(span) = take_excepted_place(evidence, file_at(at), lines) {
                     places.push((at, evidence, span));
                 }
@@ -167,7 +167,7 @@ impl FileGaps {
         // Without any other gap, a file is listed by its classification.
         if let Some(gap) = whole
             && self.has_evidence
-            && !file.document.gaps().contains(&gap)
+            && !file.parsed.gaps().contains(&gap)
             && (pieces.iter().copied().any(is_tool) || gap.kind == GapKind::TEMPLATE)
         {
             self.added.push(gap);
@@ -178,7 +178,7 @@ impl FileGaps {
 
 /// Returns the modules that own the settings among `pieces`, sorted.
 fn modules_named_by_settings(pieces: &[&Evidence], file: &LoadedFile, cache: &Files) -> Vec<PathBuf> {
-    let source = file.document.source();
+    let source = file.parsed.source();
     let settings = pieces.iter().filter(|evidence| matches!(evidence.subject, Subject::Setting { .. }));
     let mut titles = HashSet::new();
     let distinct =
@@ -227,7 +227,7 @@ fn rank(evidence: &Evidence) -> u8 {
 /// Returns the place of a suppression comment that is meant for the client of `evidence`, and removes its line from
 /// `lines`. The gap is reported there, so that the comment covers it whichever of the client's lines it is above.
 fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashSet<usize>) -> Option<Span> {
-    let source = file.document.source();
+    let source = file.parsed.source();
     let mut spans = [evidence.span].into_iter().chain(evidence.section.label);
     if let Some(span) = spans.find(|span| lines.remove(&source.line_at(span.start))) {
         return Some(span);
@@ -242,7 +242,7 @@ fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashS
             .is_some_and(|role| !names(role) && [Role::Producer, Role::Consumer].into_iter().any(names))
     };
 
-    let is_unparsed = file.document.document().entries().len() == 0 && file.document.gaps().is_empty();
+    let is_unparsed = file.parsed.document().entries().len() == 0 && file.parsed.gaps().is_empty();
     let nearest = lines.iter().copied().filter(|line| is_unparsed && !is_other_role(*line));
     let line = nearest.min_by_key(|line| (line.abs_diff(source.line_at(evidence.span.start)), *line))?;
     lines.remove(&line);
@@ -251,7 +251,7 @@ fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashS
 
 /// Returns the gap that stands for all evidence in a file that is only known by its syntax or its product.
 fn whole_file_gap(file: &LoadedFile, cache: &Files) -> Option<Gap> {
-    let template_gap = file.document.gaps().into_iter().find(Gap::is_whole_template);
+    let template_gap = file.parsed.gaps().into_iter().find(Gap::is_whole_template);
     if template_gap.is_some() || file.is_claimed {
         return template_gap;
     }
@@ -259,14 +259,14 @@ fn whole_file_gap(file: &LoadedFile, cache: &Files) -> Option<Gap> {
     let Kind::Dialect(dialect) = file.classification.kind else { return None };
     let gap = file_gaps(file).into_iter().find(|gap| gap.span.is_none())?;
     let is_in_chart = dialect == Dialect::Template
-        && charts_around(&cache.path(file.document.source()), cache).next().is_some();
+        && charts_around(&cache.path(file.parsed.source()), cache).next().is_some();
     Some(if is_in_chart { gap.until_rendered() } else { gap })
 }
 
 /// Returns the kind of gap, its title and a description for a file in a known format that has no reader.
 fn unsupported_format(file: &LoadedFile) -> Option<(GapKind, &'static str, &'static str)> {
-    let is_unparsed = file.document.document().entries().len() == 0;
-    match FileType::of(file.document.source().file_name()) {
+    let is_unparsed = file.parsed.document().entries().len() == 0;
+    match FileType::of(file.parsed.source().file_name()) {
         FileType::SourceCode => Some((GapKind::SOURCE_CODE, "source code", "source code")),
         FileType::Script => Some((GapKind::SCRIPT, "scripts", "a script")),
         FileType::Template if is_unparsed => Some((GapKind::TEMPLATE, "templates", "a template")),
@@ -306,7 +306,7 @@ fn describe_use(used: &LibraryUse, evidence: &Evidence, file: &LoadedFile) -> Ga
     }
 
     match used.library.map(|library| library.support) {
-        Some(Support::Read) if crate::input::reader::is_read_as_code(file.document.source().file_name()) => {
+        Some(Support::Read) if crate::input::reader::is_read_as_code(file.parsed.source().file_name()) => {
             unresolved(format!("{client} that {} uses", used.name))
         }
         None if !used.package.is_empty() => in_code(format!(
@@ -331,7 +331,7 @@ fn describe_address(spelling: Spelling, evidence: &Evidence, file: &LoadedFile) 
 
 /// Whether a file has a Kubernetes resource.
 fn is_resource(file: &LoadedFile) -> bool {
-    file.document.source().contains_any(&["apiVersion:"])
+    file.parsed.source().contains_any(&["apiVersion:"])
 }
 
 fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {

@@ -39,7 +39,7 @@ impl<'a> Listed<'a> {
             Self { lines: wanted.map(|name| (name, BTreeMap::new())).collect(), ..Self::default() };
         for file in files {
             let mut roles_by_source = HashMap::<&str, (&Source, Roles)>::new();
-            for (part, classification) in file.classification.zip_clients(&file.document) {
+            for (part, classification) in file.classification.zip_clients(&file.parsed) {
                 let client = part.layered();
                 let is_client = classification.is_checked();
 
@@ -74,7 +74,7 @@ impl<'a> Listed<'a> {
             // A gap for the whole file may only say that the file is a template.
             let gaps = gaps_hiding_clients(file).into_iter();
             for gap in gaps.filter(|gap| gap.span.is_some()) {
-                let source = file.document.source();
+                let source = file.parsed.source();
                 let (_, roles) =
                     roles_by_source.entry(source.name()).or_insert_with(|| (source, Roles::new()));
                 roles.insert(gap.role);

@@ -68,7 +68,7 @@ pub(super) fn add_gaps(
         unaccounted.into_iter().zip(gaps)
     {
         let file = &mut files[index];
-        let name = file.document.source().name();
+        let name = file.parsed.source().name();
         all_places.extend(places.into_iter().map(|(start, gap)| ((name.to_owned(), start), gap)));
 
         file.is_mention |= has_evidence
@@ -80,14 +80,13 @@ pub(super) fn add_gaps(
             if matches!(file.classification.kind, Kind::Dialect(dialect) if dialect.is_only_a_syntax()) {
                 file.classification.kind = Kind::NotKafka;
             }
-            if file.document.gaps().iter().any(Gap::is_whole_template) {
-                file.document =
-                    Arc::new(ParsedFile::clone(&file.document).without_gaps(Gap::is_whole_template));
+            if file.parsed.gaps().iter().any(Gap::is_whole_template) {
+                file.parsed = Arc::new(ParsedFile::clone(&file.parsed).without_gaps(Gap::is_whole_template));
             }
         }
 
         if !added.is_empty() {
-            file.document = Arc::new(ParsedFile::clone(&file.document).with_gaps(added));
+            file.parsed = Arc::new(ParsedFile::clone(&file.parsed).with_gaps(added));
         }
         file.named_modules = services;
     }
@@ -96,9 +95,9 @@ pub(super) fn add_gaps(
 
 /// Returns the evidence in a file, or `None` if the file is not searched.
 fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evidence>> {
-    let document = &file.document;
+    let parsed = &file.parsed;
     if file.interest != Interest::Requested
-        || document.gaps().iter().any(|gap| gap.kind == GapKind::LIMIT)
+        || parsed.gaps().iter().any(|gap| gap.kind == GapKind::LIMIT)
         || file.task.is_test(&file.task.applied.project.here)
     {
         return None;
@@ -106,32 +105,31 @@ fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evide
 
     if file.is_declared {
         // The user has stated who reads the file, so only a weak value for a framework leaves doubt.
-        let mut evidence = evidence_of_framework(document, cache);
+        let mut evidence = evidence_of_framework(parsed, cache);
         evidence.retain(|piece| piece.weakening().is_some());
         return (!evidence.is_empty()).then_some(evidence);
     }
 
     let is_plain_client = file.has_clients() && file.parts().iter().all(Client::is_whole_file);
     if !is_plain_client {
-        return Some(evidence_in(document.source(), cache).to_vec());
+        return Some(evidence_in(parsed.source(), cache).to_vec());
     }
 
     // The plain client accounts for every line but the framework's.
-    (FileUse::of(document.whole(), Loading::NotSeen) == FileUse::Both)
-        .then(|| evidence_of_framework(document, cache))
+    (FileUse::of(parsed.whole(), Loading::NotSeen) == FileUse::Both)
+        .then(|| evidence_of_framework(parsed, cache))
 }
 
 /// Returns the evidence in the lines of a file that have a key of Spring or Quarkus.
-fn evidence_of_framework(document: &ParsedFile, cache: &Files) -> Vec<Evidence> {
-    if !document.document().entries().any(|entry| is_framework_key(entry.key)) {
+fn evidence_of_framework(file: &ParsedFile, cache: &Files) -> Vec<Evidence> {
+    if !file.document().entries().any(|entry| is_framework_key(entry.key)) {
         return Vec::new();
     }
 
-    let source = document.source();
+    let source = file.source();
     let mut evidence = evidence_in(source, cache).to_vec();
     evidence.retain(|piece| {
-        document
-            .document()
+        file.document()
             .entry_on(source.line_at(piece.span.start))
             .is_some_and(|entry| is_framework_key(entry.key))
     });

@@ -58,7 +58,7 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
     let cache = &inventory.cache;
     let is_searched = |file: &&LoadedFile| {
         file.interest != Interest::Excluded
-            && !inventory.renders.replaced.contains(&cache.path(file.document.source()))
+            && !inventory.renders.replaced.contains(&cache.path(file.parsed.source()))
             && (has_weak_line(file, cache) || has_gitops_values(file))
             && !file.task.is_test(&file.task.applied.project.here)
     };
@@ -67,10 +67,10 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
         return Vec::new();
     }
 
-    let listed = Listed::new(files, searched.iter().map(|file| file.document.source().name()), cache);
+    let listed = Listed::new(files, searched.iter().map(|file| file.parsed.source().name()), cache);
     let mut values = Vec::new();
     for file in searched {
-        let source = file.document.source();
+        let source = file.parsed.source();
         let has_only_gitops_values = !has_weak_line(file, cache);
         for evidence in weak_evidence(source) {
             if has_only_gitops_values {
@@ -90,7 +90,7 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
                 }
                 continue;
             }
-            if inventory.renders.file(file.document.source()).is_none() {
+            if inventory.renders.file(file.parsed.source()).is_none() {
                 let value = WeakValue::new(&evidence, source, has_row, cache);
                 values.extend(
                     value.map(|value| WeakValue { scopes: [value.scopes, overlaid].concat(), ..value }),
@@ -105,25 +105,25 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
 
 /// Whether a file may have a weak value that reaches a client which does not show it.
 fn has_weak_line(file: &LoadedFile, cache: &Files) -> bool {
-    let source = file.document.source();
+    let source = file.parsed.source();
     if is_source_code(source.file_name()) {
-        return !file.document.gaps().is_empty();
+        return !file.parsed.gaps().is_empty();
     }
     evidence_in(source, cache).iter().any(|evidence| evidence.weakening().is_some())
 }
 
 /// Whether Argo CD or Flux takes values from a file. The search reports such a resource as a whole, without its lines.
 fn has_gitops_values(file: &LoadedFile) -> bool {
-    file.document.gaps().iter().any(|gap| gap.kind == GapKind::GITOPS)
+    file.parsed.gaps().iter().any(|gap| gap.kind == GapKind::GITOPS)
 }
 
 /// Returns a value that can only reach an existing client through a chart or a template.
 fn as_chart_value(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Option<WeakValue> {
-    if inventory.renders.file(file.document.source()).is_some() {
+    if inventory.renders.file(file.parsed.source()).is_some() {
         return None;
     }
 
-    let value = WeakValue::new(evidence, file.document.source(), false, &inventory.cache)?;
+    let value = WeakValue::new(evidence, file.parsed.source(), false, &inventory.cache)?;
     Some(WeakValue { needs_reader: true, ..value })
 }
 
@@ -162,13 +162,10 @@ fn may_override(evidence: &Evidence, source: &Source, cache: &Files) -> bool {
 
 /// Returns the lines of a chart or overlay that may be the origin of a value in its output.
 fn in_render_inputs(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Vec<WeakValue> {
-    let inputs = inventory
-        .renders
-        .file(file.document.source())
-        .into_iter()
-        .flat_map(|rendered| &rendered.render.inputs);
-    let loaded = inputs
-        .filter_map(|path| Some(inventory.files[*inventory.render_inputs.get(path)?].document.source()));
+    let inputs =
+        inventory.renders.file(file.parsed.source()).into_iter().flat_map(|rendered| &rendered.render.inputs);
+    let loaded =
+        inputs.filter_map(|path| Some(inventory.files[*inventory.render_inputs.get(path)?].parsed.source()));
     let values = loaded.flat_map(|source| {
         let same =
             weak_evidence(source).into_iter().filter(|other| other.weakening() == evidence.weakening());

@@ -86,7 +86,7 @@ impl Overrides {
         }
 
         let is_checked =
-            || cache.project().checked_keys(&cache.path(file.document.source())).contains(&change.key);
+            || cache.project().checked_keys(&cache.path(file.parsed.source())).contains(&change.key);
         let changes = changes_answer || (changes_value && is_checked());
         *self.lines.entry((at.source.name().into(), at.line(), change.key)).or_default() |= changes;
         if !changes {
@@ -149,11 +149,11 @@ impl Overrides {
         for (index, parts) in
             group_by_key(self.by_client.into_iter().map(|(id, lines)| (id.file, (id.part, lines))))
         {
-            let document = &files[index].document;
+            let file = &files[index].parsed;
             // Plain parts come before those that have layers.
-            let plain = document.parts().iter().take_while(|part| part.layered().is_none());
+            let plain = file.parts().iter().take_while(|part| part.layered().is_none());
             let plain: Vec<_> = plain.cloned().collect();
-            let mut clients: Vec<_> = document.parts().iter().filter_map(Client::layered).cloned().collect();
+            let mut clients: Vec<_> = file.parts().iter().filter_map(Client::layered).cloned().collect();
 
             for (part, lines) in parts {
                 let client = &mut clients[part - plain.len()];
@@ -172,15 +172,15 @@ impl Overrides {
                 }
             }
 
-            files[index].document = Arc::new(attach(document.with_parts(plain), clients));
+            files[index].parsed = Arc::new(attach(file.with_parts(plain), clients));
         }
     }
 }
 
 /// Whether the rules already check a line, as a setting of the clients of its own file.
 fn is_setting_of_a_client(at: &FileSpan, files: &[LoadedFile]) -> bool {
-    let own_file = files.iter().find(|file| file.document.source().name() == at.source.name());
-    own_file.is_some_and(|file| file.has_clients() && file.document.part_at(at.span.start).is_some())
+    let own_file = files.iter().find(|file| file.parsed.source().name() == at.source.name());
+    own_file.is_some_and(|file| file.has_clients() && file.parsed.part_at(at.span.start).is_some())
 }
 
 /// Whether code constructs a client from nothing but its own literals.

@@ -226,7 +226,7 @@ impl NameSearch<'_> {
             Route::Interpolated => may_reach_compose(line),
             Route::ChartValue => {
                 let Some(chart) = charts_around(path, cache).next() else { return false };
-                let part = self.id.document(self.files);
+                let part = self.id.client(self.files);
                 self.renders.of_client(part).is_none()
                     && self.client.sources().any(|template| cache.path(template).starts_with(chart))
             }

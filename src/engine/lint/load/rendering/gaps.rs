@@ -96,8 +96,8 @@ pub(crate) fn mark_ambiguous_workers(
 ) {
     const REASON: &str = "its worker differs between environments";
     for (connector, worker) in links {
-        let Some(linked) = renders.file(files[worker.file].document.source()) else { continue };
-        let rendered_connector = renders.file(files[connector.file].document.source());
+        let Some(linked) = renders.file(files[worker.file].parsed.source()) else { continue };
+        let rendered_connector = renders.file(files[connector.file].parsed.source());
         let may_run = |other: &RenderedFile| {
             let is_same_worker = other.resource == linked.resource
                 && (other.base == linked.base || other.environment.name != linked.environment.name);
@@ -108,7 +108,7 @@ pub(crate) fn mark_ambiguous_workers(
         // Find the keys in which the possible workers differ.
         let settings = inherited_settings(&files[worker.file]);
         let mut keys = Vec::new();
-        for other in files.iter().filter(|file| renders.file(file.document.source()).is_some_and(may_run)) {
+        for other in files.iter().filter(|file| renders.file(file.parsed.source()).is_some_and(may_run)) {
             keys.extend(
                 inherited_settings(other).symmetric_difference(&settings).map(|(key, _)| (*key).to_owned()),
             );
@@ -118,7 +118,7 @@ pub(crate) fn mark_ambiguous_workers(
         }
 
         // Give the connector a copy of its worker in which those keys are unknown.
-        let part = worker.document(files);
+        let part = worker.client(files);
         let Some(mut client) = part.layered().cloned() else { continue };
         let client_keys: Option<Vec<_>> = keys.iter().map(|key| client_key(key).map(str::to_owned)).collect();
         client.layers.push(match client_keys {
@@ -129,9 +129,9 @@ pub(crate) fn mark_ambiguous_workers(
         let open = attach(unparsed_document(part.source(), part.syntax()), vec![client]);
 
         let gap = Gap::new(GapKind::UNKNOWN_VALUE, "connectors with several workers", REASON);
-        let mut document = ParsedFile::clone(&files[connector.file].document).with_gaps([gap]);
-        document.set_worker(connector.part, open.parts()[0].clone());
-        files[connector.file].document = Arc::new(document);
+        let mut parsed = ParsedFile::clone(&files[connector.file].parsed).with_gaps([gap]);
+        parsed.set_worker(connector.part, open.parts()[0].clone());
+        files[connector.file].parsed = Arc::new(parsed);
     }
 }
 

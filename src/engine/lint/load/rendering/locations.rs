@@ -44,13 +44,13 @@ struct RenderedSetting<'a> {
 impl<'a> RenderedSetting<'a> {
     /// Finds the setting at a span of a rendered file. Prefers the entry that `client` receives, and falls back to
     /// the file's own entry.
-    fn at(span: Span, document: &'a Client, client: &'a Client, inventory: &'a Inventory) -> Option<Self> {
-        let file = inventory.renders.file(document.source())?;
+    fn at(span: Span, configured: &'a Client, client: &'a Client, inventory: &'a Inventory) -> Option<Self> {
+        let file = inventory.renders.file(configured.source())?;
         let received = client.entries().find(|entry| {
             let (source, place) = client.locate(entry.span());
             source.name() == file.source.name() && place.contains(span.start)
         });
-        Some(Self { file, entry: received.or_else(|| document.entry_at(span.start))? })
+        Some(Self { file, entry: received.or_else(|| configured.entry_at(span.start))? })
     }
 
     fn local(&self, span: Span) -> Span {
@@ -125,7 +125,7 @@ fn file_id(path: &Path, inventory: &Inventory) -> Option<FileId> {
 
 /// Extends the place of a value over the operation and path of a one-line JSON patch.
 fn with_patch_target((file, value): (FileId, Span), inventory: &Inventory) -> (FileId, Span) {
-    let source = inventory.files[file.0].document.source();
+    let source = inventory.files[file.0].parsed.source();
     let start = Span::new(source.whole_line(value.start).start, value.start);
     let text = source.text(start).replace(['"', '\'', ' '], "");
     let is_patch = text.starts_with("-{op:") && text.ends_with("value:") && text.matches(':').count() == 3;
@@ -144,10 +144,10 @@ pub(crate) fn move_finding(
     client: ClientId,
     inventory: &Inventory,
 ) -> Vec<(FileId, Span)> {
-    let part = client.document(&inventory.files);
-    let document = |id: FileId| &*inventory.files[id.0].document;
-    let is_rendered = |id: FileId| inventory.renders.file(document(id).source()).is_some();
-    let first = document(finding.file);
+    let part = client.client(&inventory.files);
+    let parsed_of = |id: FileId| &*inventory.files[id.0].parsed;
+    let is_rendered = |id: FileId| inventory.renders.file(parsed_of(id).source()).is_some();
+    let first = parsed_of(finding.file);
 
     let mut public = Vec::new();
     let mut locate = |setting: &RenderedSetting<'_>, span| {
@@ -160,7 +160,7 @@ pub(crate) fn move_finding(
 
     // Move the related locations, and drop those that remain in rendered text.
     finding.related.retain_mut(|related| {
-        let setting = RenderedSetting::at(related.span, document(related.file).whole(), part, inventory);
+        let setting = RenderedSetting::at(related.span, parsed_of(related.file).whole(), part, inventory);
         if let Some(place) = setting.and_then(|setting| locate(&setting, related.span)) {
             (related.file, related.span) = place;
         }
@@ -242,7 +242,7 @@ fn move_to_suppression(finding: &mut Finding, places: Vec<(PathBuf, Option<Span>
     let places = places.into_iter().filter_map(|(path, span)| Some((file_id(&path, inventory)?, span)));
     let suppressed = places.filter(|(file, _)| *file != finding.file).find_map(|(file, span)| {
         let moved = vec![Finding { file, span, ..finding.clone() }];
-        silence(inventory.files[file.0].document.document(), file, moved).1.pop()
+        silence(inventory.files[file.0].parsed.document(), file, moved).1.pop()
     });
     if let Some(suppressed) = suppressed {
         *finding = suppressed.finding;
@@ -280,9 +280,9 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
         let is_wanted = if is_yes { renders.finds_lines_of_yes } else { renders.finds_deciding_lines };
         let loaded = if is_wanted { inventory.named(name) } else { None };
         let setting =
-            loaded.and_then(|loaded| RenderedSetting::at(*span, loaded.document.whole(), part, inventory));
+            loaded.and_then(|loaded| RenderedSetting::at(*span, loaded.parsed.whole(), part, inventory));
         let line = setting.and_then(|setting| setting.deciding_line(*span, inventory)).map(|(id, span)| {
-            let source = inventory.files[id.0].document.source();
+            let source = inventory.files[id.0].parsed.source();
             (source.name().to_owned(), span, source.line_at(span.start))
         });
         listed.location = line.or_else(|| Some((manifest_name(file, inventory), Span::at(0), 1)));
@@ -311,12 +311,12 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
 /// Returns the gaps of all rendered files. The environments of a chart share equal ones.
 pub(crate) fn gaps(inventory: &Inventory) -> Vec<NotChecked> {
     let mut with_environment = Vec::new();
-    for loaded @ LoadedFile { document, .. } in
+    for loaded @ LoadedFile { parsed, .. } in
         inventory.files.iter().filter(|file| file.affected.contains(&true))
     {
-        let Some(file) = inventory.renders.file(document.source()) else { continue };
+        let Some(file) = inventory.renders.file(parsed.source()) else { continue };
         for gap in file_gaps(loaded) {
-            let mut reason = inventory.renders.reword(&gap.reason, document.whole());
+            let mut reason = inventory.renders.reword(&gap.reason, parsed.whole());
             if file.render.output.is_ok() {
                 reason = format!("{reason} (in {})", file.title());
             }

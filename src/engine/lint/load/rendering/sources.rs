@@ -47,8 +47,8 @@ pub(crate) fn add(
 
     for (file, gap) in failed_renders(renders) {
         let name = file.source.name();
-        if let Some(existing) = loaded.iter_mut().find(|other| other.document.source().name() == name) {
-            existing.document = Arc::new(ParsedFile::clone(&existing.document).with_gaps([gap]));
+        if let Some(existing) = loaded.iter_mut().find(|other| other.parsed.source().name() == name) {
+            existing.parsed = Arc::new(ParsedFile::clone(&existing.parsed).with_gaps([gap]));
         } else {
             let document = unparsed_document(&file.source, Syntax::Yaml).with_gaps([gap]);
             loaded.push(without_clients(unnamed_input(&files.path(&file.source), files), document)?);
@@ -60,7 +60,7 @@ pub(crate) fn add(
     let piped = requested.iter().filter(|(_, input)| matches!(input.place, InputSource::Given(_)));
     let mut paths: BTreeSet<_> =
         piped.map(|(path, _)| path).filter(|path| renders.replaced.contains(*path)).collect();
-    for render in loaded.iter().filter_map(|file| Some(&renders.file(file.document.source())?.render)) {
+    for render in loaded.iter().filter_map(|file| Some(&renders.file(file.parsed.source())?.render)) {
         paths.extend(render.inputs.iter().filter(|path| renders.replaced.contains(*path)));
         paths.insert(&render.unit.manifest);
     }
@@ -81,7 +81,7 @@ pub(crate) fn add(
         // A file in which the readers found something keeps its document.
         if let Some(existing) = indices.get(path).map(|index| &mut loaded[*index])
             && !(renders.replaced.contains(path) && is_hidden_from_readers(path))
-            && (existing.has_clients() || existing.is_claimed || !existing.document.gaps().is_empty())
+            && (existing.has_clients() || existing.is_claimed || !existing.parsed.gaps().is_empty())
         {
             existing.interest = interest;
             continue;

@@ -191,9 +191,9 @@ impl Renders {
 
     /// Rewrites the references to rendered files and their lines in a text about `document`, and removes the
     /// advice to pass `--render`.
-    pub(crate) fn reword(&self, text: &str, document: &Client) -> String {
+    pub(crate) fn reword(&self, text: &str, client: &Client) -> String {
         let mut text = text.replace(Gap::RENDER_HINT, "it was not rendered").replace(" without --render", "");
-        if let Some(worker) = document.worker().and_then(|worker| self.file(worker.source())) {
+        if let Some(worker) = client.worker().and_then(|worker| self.file(worker.source())) {
             text = text.replace(Because::WorkerFile.text(), &worker.title());
         }
 
@@ -209,7 +209,7 @@ impl Renders {
             }
         }
 
-        let has_text = self.file(document.source()).is_some_and(|file| file.render.output.is_ok());
+        let has_text = self.file(client.source()).is_some_and(|file| file.render.output.is_ok());
         if has_text { replace_numbered(&text, "line ", "a rendered line") } else { text }
     }
 }

@@ -35,7 +35,7 @@ impl Accounting<'_> {
     /// Whether a file in no module configures Streams. Any module may be started with that file.
     fn finds_streams_outside_modules(&self) -> bool {
         self.files.iter().filter(|file| file.classification.roles().contains(&Role::Streams)).any(|file| {
-            let path = self.cache.path(file.document.source());
+            let path = self.cache.path(file.parsed.source());
             deployed_module(path.parent().unwrap_or(&path), self.cache).is_none()
         })
     }
@@ -49,7 +49,7 @@ impl Accounting<'_> {
         let service = service_of(path, self.cache);
         // Settings that the file prepares for a library are the same client.
         let has_own_row = || {
-            let parts = file.classification.zip_clients(&file.document);
+            let parts = file.classification.zip_clients(&file.parsed);
             parts.into_iter().any(|(part, classification)| {
                 is_inferred(part) && role.is_some_and(|role| classification.roles().contains(&role))
             })

@@ -108,9 +108,9 @@ impl<'a> Accounting<'a> {
                 continue;
             }
             let file = &files[*index];
-            let path = cache.path(file.document.source());
+            let path = cache.path(file.parsed.source());
             let searched =
-                Searched { file, gaps: file.document.gaps(), patches: patches_in(&path, cache), path };
+                Searched { file, gaps: file.parsed.gaps(), patches: patches_in(&path, cache), path };
 
             let mut unread_roles = Roles::new();
             for (evidence, standing) in pieces.iter_mut().filter(|(evidence, _)| round_of(evidence) == round)
@@ -175,13 +175,13 @@ impl<'a> Accounting<'a> {
             for (import, _) in
                 pieces.iter().filter(|(evidence, _)| matches!(evidence.subject, Subject::Import))
             {
-                let service = service_of(&cache.path(file.document.source()), cache);
+                let service = service_of(&cache.path(file.parsed.source()), cache);
                 *imports.entry(service).or_default() |= import.role.is_some();
             }
         }
         imports.retain(|_, names_client| !*names_client);
 
-        let listed = Listed::new(files, with_evidence.map(|(file, _)| file.document.source().name()), cache);
+        let listed = Listed::new(files, with_evidence.map(|(file, _)| file.parsed.source().name()), cache);
         Self {
             listed,
             files,
@@ -204,14 +204,14 @@ impl<'a> Accounting<'a> {
         overrides: &mut Overrides,
     ) -> Standing {
         let Searched { file, path, .. } = searched;
-        let line = file.document.source().whole_line(evidence.span.start);
+        let line = file.parsed.source().whole_line(evidence.span.start);
 
         // A saved window must see each timeout, even if a gap for the whole file or patch already reports it.
         if let Subject::Setting { key, spelling, .. } = &evidence.subject
             && is_timeout(key)
             && !self.is_unused_by_framework(evidence, *spelling, searched)
             && (*spelling == Spelling::FrameworkVariable
-                || self.listed.uses(file.document.source(), line).is_none())
+                || self.listed.uses(file.parsed.source(), line).is_none())
         {
             self.record_override(evidence, searched, overrides);
         }
@@ -241,9 +241,7 @@ impl<'a> Accounting<'a> {
                 .unwrap_or_else(|| self.record_override(evidence, searched, overrides)),
             Subject::Address { spelling, .. } => self.address(evidence, *spelling, line, searched),
             Subject::ConnectorClass | Subject::Endpoint if self.is_used(line, searched) => Read,
-            Subject::ConnectorClass if file.has_clients() && file.document.document().has_parse_error() => {
-                Read
-            }
+            Subject::ConnectorClass if file.has_clients() && file.parsed.document().has_parse_error() => Read,
             Subject::Binding | Subject::Functions => self.binding(evidence, searched),
             Subject::Use(_) if searched.has_gap_in(line) => Read,
             Subject::Use(_) if evidence.is_topology() => self.topology(searched),
@@ -254,7 +252,7 @@ impl<'a> Accounting<'a> {
     }
 
     fn is_used(&self, span: Span, searched: &Searched<'_>) -> bool {
-        self.listed.uses(searched.file.document.source(), span) == Some(true) || searched.has_gap_in(span)
+        self.listed.uses(searched.file.parsed.source(), span) == Some(true) || searched.has_gap_in(span)
     }
 
     /// Returns the standing of a setting that a reader has seen.
@@ -266,7 +264,7 @@ impl<'a> Accounting<'a> {
         searched: &Searched<'_>,
     ) -> Option<Standing> {
         let file = searched.file;
-        let source = searched.file.document.source();
+        let source = searched.file.parsed.source();
         if self.is_used(line, searched) || self.fills_used_placeholder(line, searched) {
             return Some(Read);
         }
@@ -293,7 +291,7 @@ impl<'a> Accounting<'a> {
         overrides: &mut Overrides,
     ) -> Standing {
         let Subject::Setting { key, spelling, value, .. } = &evidence.subject else { return UnreadClient };
-        let at = FileSpan { source: file.document.source().clone(), span: evidence.span };
+        let at = FileSpan { source: file.parsed.source().clone(), span: evidence.span };
         let line = OwnedLine::of(evidence, &at.source, self.cache);
         let owner = &line.owner;
 
@@ -336,7 +334,7 @@ impl<'a> Accounting<'a> {
         line: Span,
         searched: &Searched<'_>,
     ) -> Standing {
-        let source = searched.file.document.source();
+        let source = searched.file.parsed.source();
         let section = &evidence.section;
         let path = &searched.path;
         let cache = self.cache;
@@ -399,7 +397,7 @@ impl<'a> Accounting<'a> {
     }
 
     fn binding(&self, evidence: &Evidence, Searched { file, path, .. }: &Searched<'_>) -> Standing {
-        let source = file.document.source();
+        let source = file.parsed.source();
         let service = service_of(path, self.cache);
         if !Dependencies::transitive(&service, self.cache).has_library(&["binder-kafka", "stream-kafka"]) {
             return Unused;
@@ -421,23 +419,23 @@ impl<'a> Accounting<'a> {
 
     /// Whether a file has only the connection settings of a service that has a row, or those of an admin tool.
     fn only_connects(&self, file: &LoadedFile) -> bool {
-        let document = &file.document;
+        let parsed = &file.parsed;
         if self.clients.is_empty() || file.task.input.named || !file.has_clients() {
             return false;
         }
 
         let mut entries = file.parts().iter().flat_map(Client::entries);
-        if !file.classification.zip_clients(document).all(|(_, part)| part.kind == Kind::Client)
+        if !file.classification.zip_clients(parsed).all(|(_, part)| part.kind == Kind::Client)
             || entries.any(|entry| guarantee_key(entry.key).is_some())
         {
             return false;
         }
-        if is_not_a_client("", document.source().name()) {
+        if is_not_a_client("", parsed.source().name()) {
             return true;
         }
 
-        let path = self.cache.path(document.source());
-        let is_workload = document.source().contains_any(&["image:", "apiVersion:"])
+        let path = self.cache.path(parsed.source());
+        let is_workload = parsed.source().contains_any(&["image:", "apiVersion:"])
             || charts_around(&path, self.cache).next().is_some();
         let module = path.parent().and_then(|directory| deployed_module(directory, self.cache));
         !is_workload
@@ -457,9 +455,9 @@ impl<'a> Accounting<'a> {
         searched: &Searched<'_>,
     ) -> bool {
         let Searched { file, path, .. } = searched;
-        let line = file.document.source().line_at(evidence.span.start);
+        let line = file.parsed.source().line_at(evidence.span.start);
         let is_property = || {
-            let key = file.document.document().entry_on(line).map(|entry| entry.key.to_ascii_lowercase());
+            let key = file.parsed.document().entry_on(line).map(|entry| entry.key.to_ascii_lowercase());
             // Quarkus writes `env.vars` into the manifest that it generates.
             key.is_some_and(|key| {
                 FRAMEWORK_KEYS.iter().any(|start| key.starts_with(start)) && !key.contains(".env.vars.")
@@ -475,7 +473,7 @@ impl<'a> Accounting<'a> {
         }
 
         // A syntax error is reported by itself.
-        if file.has_clients() && file.document.document().has_parse_error() {
+        if file.has_clients() && file.parsed.document().has_parse_error() {
             return true;
         }
         is_variable && is_bound_by_module(path, line, self.cache)
@@ -486,12 +484,12 @@ impl<'a> Accounting<'a> {
         if !file.is_claimed {
             return false;
         }
-        let document = &file.document;
-        let source = document.source();
-        let Some(property) = document.document().entry_on(source.line_at(line.start)) else { return false };
+        let parsed = &file.parsed;
+        let source = parsed.source();
+        let Some(property) = parsed.document().entry_on(source.line_at(line.start)) else { return false };
 
         let start = format!("${{{}", property.key);
-        document.document().entries().any(|entry| {
+        parsed.document().entries().any(|entry| {
             entry.marked_value().split_once(&start).is_some_and(|(_, rest)| rest.starts_with(['}', ':']))
                 && self.listed.uses(source, entry.span()) == Some(true)
         })
@@ -503,12 +501,12 @@ impl<'a> Accounting<'a> {
         if !file.is_claimed {
             return false;
         }
-        let document = &file.document;
-        let address = document.document().entry_on(document.source().line_at(line.start));
+        let parsed = &file.parsed;
+        let address = parsed.document().entry_on(parsed.source().line_at(line.start));
         let Some((section, _)) = address.and_then(|entry| entry.key.rsplit_once('.')) else { return false };
 
         let service = service_of(path, self.cache);
-        document
+        parsed
             .document()
             .entries()
             .any(|entry| entry.key.strip_prefix(section).is_some_and(|rest| squash(rest) == "groupid"))
@@ -539,7 +537,7 @@ fn services_with_camel(
     let endpoints = evidence_by_file.iter().filter(|(_, pieces)| {
         pieces.iter().any(|(evidence, _)| matches!(evidence.subject, Subject::Endpoint))
     });
-    let sources = endpoints.map(|(index, _)| files[*index].document.source());
+    let sources = endpoints.map(|(index, _)| files[*index].parsed.source());
     sources
         .chain(rows.map(|(_, client)| &client.file))
         .map(|source| service_of(&cache.path(source), cache))
