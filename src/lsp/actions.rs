@@ -99,7 +99,9 @@ impl ActionBuilder<'_> {
         for DisplayFinding { finding, fix, .. } in findings {
             let is_disjoint = |new: &Edit| {
                 new.file == finding.file
-                    && edits.iter().all(|old| old.span.end < new.span.start || new.span.end < old.span.start)
+                    && edits
+                        .iter()
+                        .all(|old| old.at.span.end < new.at.span.start || new.at.span.end < old.at.span.start)
             };
             if let Some(shown) = fix
                 && shown.fix.safe
@@ -170,7 +172,7 @@ impl ActionBuilder<'_> {
             let reported: Vec<Span> = fixed
                 .iter()
                 .filter(|finding| finding.file == file)
-                .filter_map(|finding| finding.span)
+                .filter_map(|finding| finding.span())
                 .collect();
             fix::verify(before, &after, &edits_to_verify, &reported).ok()?;
         }
@@ -181,7 +183,7 @@ impl ActionBuilder<'_> {
                 Encoding::Utf8 => String::from_utf8_lossy(&bytes).into_owned(),
                 Encoding::Latin1 => bytes.into_iter().map(char::from).collect(),
             };
-            TextEdit { range: self.document.range(source, edit.span), new_text }
+            TextEdit { range: self.document.range(source, edit.at.span), new_text }
         });
 
         // An edit cannot remove a byte order mark that the editor hides.

@@ -103,12 +103,12 @@ fn finding_to_diagnostic(
     let source = report.file(finding.file).source();
     let related =
         finding.related.iter().zip(&shown.related).map(|(place, shown)| DiagnosticRelatedInformation {
-            location: document.location(report.file(place.file).source(), place.span),
+            location: document.location(report.file(place.file).source(), place.at.span),
             message: shown.message.clone(),
         });
     let help = shown.help.as_ref().map(|help| format!("\nhelp: {help}")).unwrap_or_default();
     let link = if editor.supports_code_description() { display::rule_url(finding.rule) } else { None };
-    let span = finding.span.or_else(|| source.line_span(1)).unwrap_or_default();
+    let span = finding.span().or_else(|| source.line_span(1)).unwrap_or_default();
 
     let diagnostic = Diagnostic {
         severity: Some(match finding.severity {

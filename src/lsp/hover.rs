@@ -5,9 +5,12 @@ use gen_lsp_types::{Hover, Position, Range};
 use super::{clients::DocumentClients, key_info::KeyInfo, markup::Markup, workspace::OpenDocument};
 use crate::{
     analysis::report::Secrets,
-    base::version::{Version, VersionSet},
+    base::{
+        source::FileSpan,
+        version::{Version, VersionSet},
+    },
     input::{
-        client::{Client, FileSpan, LayeredClient},
+        client::{Client, LayeredClient},
         spring::PropertyDescription,
     },
     kafka::{HIDDEN, KeyId, is_public_setting, redacted},

@@ -238,7 +238,8 @@ fn mentions_rdkafka(name: &str) -> bool {
 pub(crate) fn may_configure_librdkafka(client: &Client) -> bool {
     let is_dotnet = dotnet::is_appsettings_name(client.file_name());
     client.entries().any(|entry| {
-        is_dotnet || client.source().borrowed_text(entry.key_span).is_some_and(is_librdkafka_property)
+        is_dotnet
+            || entry.source().borrowed_text(entry.written().key_span).is_some_and(is_librdkafka_property)
     })
 }
 

@@ -9,7 +9,7 @@ use ackward::{
     lint::lint,
     reader::read,
     report::{Report, ReportedFile},
-    source::{Source, Span},
+    source::{FileSpan, Source},
     version::VersionSet,
 };
 
@@ -31,12 +31,12 @@ pub(crate) fn file(source: Source, clients: VersionSet) -> ReportedFile {
 }
 
 /// Returns a producer's warning in the first file, on every release and without keys or texts.
-pub(crate) fn finding(rule: &'static str, span: Option<Span>) -> Finding {
+pub(crate) fn finding(rule: &'static str, at: Option<FileSpan>) -> Finding {
     changed(REAL.clone(), |finding| {
         finding.rule = rule;
         finding.severity = Severity::Warning;
         finding.outcome = Outcome::Hygiene;
-        finding.span = span;
+        finding.at = at;
         finding.keys.clear();
         finding.clients = VersionSet::ALL;
         finding.message = "".into();
@@ -52,16 +52,18 @@ pub(crate) fn changed(mut finding: Finding, change: impl FnOnce(&mut Finding)) -
     finding
 }
 
-pub(crate) fn related(file: FileId, span: Span, message: &'static str) -> Related {
+pub(crate) fn related(file: FileId, at: &FileSpan, message: &'static str) -> Related {
     let mut related = REAL.related[0].clone();
     related.file = file;
-    related.span = span;
+    related.at = at.clone();
     related.message = message.into();
     related
 }
 
-pub(crate) fn fix(file: usize, safe: bool, edits: &[(Span, &str)]) -> Fix {
-    let edit = |&(span, text): &(Span, &str)| Edit::of(FileId(file), Change { span, text: text.to_owned() });
+pub(crate) fn fix(file: usize, safe: bool, edits: &[(&FileSpan, &str)]) -> Fix {
+    let edit = |&(at, text): &(&FileSpan, &str)| {
+        Edit::of(FileId(file), (at.source.clone(), Change { span: at.span, text: text.to_owned() }))
+    };
     let mut fix = REAL.fix.clone().expect("a duplicate key has a fix");
     fix.safe = safe;
     fix.action = "write it as it is meant".into();

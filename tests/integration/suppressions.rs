@@ -46,8 +46,8 @@ fn expand_aliases(text: &str) -> String {
     out + rest
 }
 
-fn finding(rule: &'static str, at: usize) -> Finding {
-    made_up::finding(rule, Some(Span::new(at, at + 1)))
+fn finding(rule: &'static str, source: &Source, at: usize) -> Finding {
+    made_up::finding(rule, Some(source.at(Span::new(at, at + 1))))
 }
 
 /// Creates a finding for each marker in a value: `1` for rule `R`, `2` for rule `S`, and `3` for rule `R`
@@ -57,8 +57,8 @@ fn fake_findings(source: &Source) -> Vec<Finding> {
     let offsets =
         document.document().entries().flat_map(|entry| entry.value_span.start..entry.value_span.end);
     let found = offsets.filter_map(|at| match source.bytes()[at] {
-        b'1' => Some(finding(R, at)),
-        b'2' => Some(finding(S, at)),
+        b'1' => Some(finding(R, source, at)),
+        b'2' => Some(finding(S, source, at)),
         b'3' => Some(made_up::finding(R, None)),
         _ => None,
     });
@@ -86,7 +86,7 @@ fn source(bytes: impl AsRef<[u8]>) -> Source {
 fn summary(text: &str) -> (Vec<String>, usize) {
     let source = source(expand_aliases(text));
     let (reported, suppressed) = apply_suppressions(&source, fake_findings(&source));
-    let line = |finding: &Finding| finding.span.map_or(0, |span| source.line_at(span.start));
+    let line = |finding: &Finding| finding.span().map_or(0, |span| source.line_at(span.start));
     let name =
         |rule: &'static str| ALIASES.iter().find(|(_, long)| *long == rule).map_or(rule, |(short, _)| short);
     (
@@ -128,11 +128,19 @@ fn suppression_problems_can_only_be_ignored_file_wide() {
 }
 
 #[test]
+fn comment_does_not_suppress_the_same_offset_in_another_file() {
+    let text = expand_aliases("# ackward: ignore[r] x\na=1\n");
+    let other = Source::new("other.properties", text.clone().into_bytes());
+    let (_, suppressed) = apply_suppressions(&source(text), fake_findings(&other));
+    assert!(suppressed.is_empty());
+}
+
+#[test]
 fn comment_at_a_related_location_suppresses_the_finding() {
     let source = source(expand_aliases("# ackward: ignore[r] x\na=b\nc=1\n"));
     for (file, reported) in [(FileId(0), 0), (FileId(1), 2)] {
         let mut found = fake_findings(&source);
-        found[0].related.push(made_up::related(file, read(source.clone()).document().entry(0).span(), ""));
+        found[0].related.push(made_up::related(file, &read(source.clone()).document().entry(0).into(), ""));
         assert_eq!(apply_suppressions(&source, found).0.len(), reported);
     }
 }

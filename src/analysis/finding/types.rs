@@ -13,11 +13,11 @@ use super::{
     subject::Subject,
 };
 use crate::{
-    base::{source::Span, version::VersionSet},
-    input::{
-        client::{Correction, EvidenceLevel},
-        document::Change,
+    base::{
+        source::{FileSpan, Span},
+        version::VersionSet,
     },
+    input::client::{Correction, EvidenceLevel, FileChange},
     kafka::Role,
 };
 
@@ -35,10 +35,10 @@ pub struct Finding {
     pub severity: Severity,
     /// The consequence of the problem at run time.
     pub outcome: Outcome,
-    /// The file in which the finding is reported.
+    /// The file in which the finding is reported. A rule sets that of the client, and a run moves it to that of `at`.
     pub file: FileId,
-    /// The byte range to highlight, or `None` if the finding is about a key that is not set.
-    pub span: Option<Span>,
+    /// The text to highlight, or `None` if the finding is about a key that is not set.
+    pub at: Option<FileSpan>,
     /// The keys involved, spelt as in the file, including any prefix or typo. A key that is not set appears
     /// under its canonical name.
     pub keys: Vec<String>,
@@ -91,8 +91,8 @@ pub struct Finding {
     pub(crate) has_left_baseline: bool,
 }
 
-/// The file, the rule, the span and the message of a finding.
-pub(crate) type Appearance = (FileId, &'static str, Option<Span>, Message);
+/// The file, the rule, the place and the message of a finding.
+pub(crate) type Appearance = (FileId, &'static str, Option<FileSpan>, Message);
 
 /// The lowest severity at which a finding fails the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -111,7 +111,7 @@ impl Finding {
             severity,
             outcome,
             file,
-            span: None,
+            at: None,
             keys: Vec::new(),
             roles: vec![Role::Shared],
             inner: Vec::new(),
@@ -135,6 +135,11 @@ impl Finding {
             subject: None,
             has_left_baseline: false,
         }
+    }
+
+    /// Returns the byte range to highlight, if there is one.
+    pub fn span(&self) -> Option<Span> {
+        self.at.as_ref().map(|at| at.span)
     }
 
     /// Returns the advice on how to fix the problem.
@@ -219,9 +224,9 @@ impl Finding {
         self.corrections.iter().find_map(Correction::new_group)
     }
 
-    /// Returns the file, the rule, the span and the message. A reader cannot tell two findings apart in which these are equal.
+    /// Returns the file, the rule, the place and the message. A reader cannot tell two findings apart in which these are equal.
     pub(crate) fn appearance(&self) -> Appearance {
-        (self.file, self.rule, self.span, self.message.clone())
+        (self.file, self.rule, self.at.clone(), self.message.clone())
     }
 
     /// Returns the role of the affected client, or `Shared` if several clients of the file are affected.
@@ -248,8 +253,8 @@ pub struct InnerClient {
 pub struct Related {
     /// The file that contains the location.
     pub file: FileId,
-    /// The byte range to highlight.
-    pub span: Span,
+    /// The text to highlight.
+    pub at: FileSpan,
     /// A note that explains why the location is relevant.
     pub message: Cow<'static, str>,
 }
@@ -289,15 +294,15 @@ impl Fix {
 pub struct Edit {
     /// The file to edit.
     pub file: FileId,
-    /// The byte range to replace; empty for an insertion.
-    pub span: Span,
+    /// The text to replace; empty for an insertion.
+    pub at: FileSpan,
     /// The replacement text, already quoted or escaped for the file's syntax.
     pub text: String,
 }
 
 impl Edit {
-    /// Creates an edit that applies `change` to `file`.
-    pub fn of(file: FileId, change: Change) -> Self {
-        Self { file, span: change.span, text: change.text }
+    /// Creates an edit from a change to the text of `file`.
+    pub fn of(file: FileId, (source, change): FileChange) -> Self {
+        Self { file, at: FileSpan { source, span: change.span }, text: change.text }
     }
 }

@@ -120,7 +120,7 @@ pub(crate) fn apply_and_list<'a, 'f>(
 }
 
 /// Returns the contents of `source` with `edits` applied, encoded as in [`apply`]. Returns `None` if the
-/// edits change nothing, overlap or are out of bounds.
+/// edits change nothing, overlap or are outside their file.
 pub fn apply_edits(source: &Source, edits: &[Edit]) -> Option<Vec<u8>> {
     let encoded: Vec<Replacement> =
         encode_edits(edits, &|_| source)?.into_iter().map(|(_, edit)| edit).collect();
@@ -138,7 +138,7 @@ pub(crate) fn spans_conflict(a: Span, b: Span) -> bool {
     }
 }
 
-/// Encodes edits as byte replacements. Returns `None` if they change nothing, overlap or are out of bounds.
+/// Encodes edits as byte replacements. Returns `None` if they change nothing, overlap or are outside their file.
 fn encode_edits<'a>(
     edits: &[Edit],
     source: &impl Fn(FileId) -> &'a Source,
@@ -146,13 +146,16 @@ fn encode_edits<'a>(
     let mut encoded: BTreeMap<FileId, DisjointEdits> = BTreeMap::new();
     for edit in edits {
         let source = source(edit.file);
-        let replaced = source.bytes().get(edit.span.start..edit.span.end)?;
-        if encoded.get(&edit.file).is_some_and(|others| others.conflicts_with(edit.span)) {
+        if !edit.at.is_in(source) {
+            return None;
+        }
+        let replaced = source.bytes().get(edit.at.span.start..edit.at.span.end)?;
+        if encoded.get(&edit.file).is_some_and(|others| others.conflicts_with(edit.at.span)) {
             return None;
         }
         let bytes = encode_edit_text(edit, source);
         if bytes != replaced {
-            encoded.entry(edit.file).or_default().add((edit.span, bytes));
+            encoded.entry(edit.file).or_default().add((edit.at.span, bytes));
         }
     }
 
@@ -166,7 +169,7 @@ fn encode_edits<'a>(
 /// Converts the text of an edit to the encoding and line endings of its file.
 pub(crate) fn encode_edit_text(edit: &Edit, source: &Source) -> Vec<u8> {
     let text = if edit.text.contains('\n') {
-        let end = line_ending_near(source.bytes(), edit.span.start);
+        let end = line_ending_near(source.bytes(), edit.at.span.start);
         Cow::Owned(edit.text.replace("\r\n", "\n").replace('\n', end))
     } else {
         Cow::Borrowed(edit.text.as_str())
@@ -236,7 +239,7 @@ pub(super) mod tests {
     ) -> Finding {
         let edit = |(range, text): &(Range<usize>, &str)| Edit {
             file: FileId(0),
-            span: Span::new(range.start, range.end),
+            at: Source::new("a.properties", Vec::new()).at(Span::new(range.start, range.end)),
             text: (*text).to_owned(),
         };
         Finding {
@@ -250,6 +253,14 @@ pub(super) mod tests {
         let round = apply(findings, level, |_| &source);
         let fixed = round.changed.first().map_or(bytes.to_vec(), |(_, bytes)| bytes.clone());
         (fixed, round)
+    }
+
+    #[test]
+    fn edit_of_another_file_is_not_applied() {
+        let edits = finding("a", true, &[(5..6, "all")]).fix.unwrap().edits;
+        let apply_to = |name: &str| apply_edits(&Source::new(name, b"acks=1".to_vec()), &edits);
+        assert_eq!(apply_to("a.properties"), Some(b"acks=all".to_vec()));
+        assert_eq!(apply_to("b.properties"), None);
     }
 
     #[test]

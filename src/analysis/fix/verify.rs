@@ -52,7 +52,7 @@ pub(crate) fn verify_fixes(
         if let Some(fix) = finding.fix.as_ref().filter(|fix| level.includes(fix)) {
             edits.extend(fix.edits.iter().filter(|edit| edit.file == file));
             if finding.file == file {
-                reported.extend(finding.span);
+                reported.extend(finding.span());
             }
         }
     }
@@ -68,7 +68,7 @@ pub(crate) fn verify(
     reported: &[Span],
 ) -> Result<(), SideEffect> {
     let anchors = UsedAnchors::of(before.document());
-    if let Some(line) = edits.iter().find_map(|edit| anchors.affected_anchor_line(edit.span, &edit.text)) {
+    if let Some(line) = edits.iter().find_map(|edit| anchors.affected_anchor_line(edit.at.span, &edit.text)) {
         return Err(SideEffect::Anchor(line));
     }
     compare_settings(before, after, edits, reported).or_else(|_| {
@@ -111,7 +111,7 @@ fn compare_settings(
         return Err(SideEffect::SyntaxError);
     }
     let targets =
-        EditTargets::new(before, edits.iter().map(|edit| edit.span).chain(reported.iter().copied()));
+        EditTargets::new(before, edits.iter().map(|edit| edit.at.span).chain(reported.iter().copied()));
     let mut unmatched: HashMap<_, usize> = HashMap::new();
     for entry in after.document().entries() {
         *unmatched.entry(raw_key_value(entry)).or_default() += 1;
@@ -183,17 +183,19 @@ impl EditTargets {
         let mut spans: Vec<Span> = spans.collect();
         // Restoring a line continuation merges the stray lines after it into the value.
         for part in std::iter::once(file.whole()).chain(file.parts()) {
-            for problem in part.problems(&|_| false) {
+            let problems = part.problems(&|_| false).into_iter();
+            for (source, problem) in problems.filter(|(source, _)| source.name() == file.source().name()) {
                 let lines = match problem.kind {
                     SyntaxKind::LostContinuation { .. } | SyntaxKind::MissingContinuation { .. } => 1,
                     SyntaxKind::BrokenJaas { strays } => strays.len(),
                     _ => continue,
                 };
                 let first = part
-                    .document()
-                    .entry_at(problem.span.start.saturating_sub(1))
+                    .entry_at(&source.at(Span::at(problem.span.start.saturating_sub(1))))
                     .map_or(0, |entry| entry.index);
-                spans.extend(part.entries_from(first).take(1 + lines).map(|entry| entry.span()));
+                spans.extend(
+                    part.entries_from(first).take(1 + lines).filter_map(|entry| entry.span_in_own_file()),
+                );
             }
         }
         Span::merge_overlapping(&mut spans);
@@ -225,7 +227,12 @@ mod tests {
         let after = read(name, &format!("{start}{new}{end}"));
         let span = Span::new(start.len(), start.len() + old.len());
 
-        verify(&before, &after, &[&Edit { file: FileId(0), span, text: new.to_owned() }], &[])
+        verify(
+            &before,
+            &after,
+            &[&Edit { file: FileId(0), at: before.source().at(span), text: new.to_owned() }],
+            &[],
+        )
     }
 
     #[test]
@@ -262,7 +269,7 @@ mod tests {
         {
             let mut reported = finding("r", is_safe, &[(15..16, "5")]);
             reported.file = FileId(reported_file);
-            reported.span = Some(Span::new(15, 16));
+            reported.at = Some(before.source().at(Span::new(15, 16)));
             reported.fix.as_mut().unwrap().edits[0].file = FileId(edited_file);
 
             let result = verify_fixes(&before, &after, FileId(0), &[reported], FixLevel::Safe);

@@ -35,7 +35,7 @@ impl<'a> Values<'a> {
         mut render: impl FnMut(&str, &str) -> String,
     ) -> Vec<(String, Option<String>)> {
         let file = &self.report.file(finding.file).parsed;
-        let flagged = finding.span.and_then(|span| file.document().entry_at(span.start));
+        let flagged = finding.span().and_then(|span| file.document().entry_at(span.start));
         let mut value = |key: &String| {
             let entry = flagged
                 .filter(|entry| entry.raw_key() == key)

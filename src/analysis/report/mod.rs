@@ -199,7 +199,7 @@ impl Report {
 
     /// Returns the start position of a finding, or `None` if it is about a key that is not set.
     pub fn position(&self, finding: &Finding) -> Option<Position> {
-        finding.span.map(|span| self.file(finding.file).source().position(span.start))
+        finding.span().map(|span| self.file(finding.file).source().position(span.start))
     }
 
     /// Returns the number of findings with this severity.
@@ -229,10 +229,10 @@ impl Report {
     pub(crate) fn output_order(&self, a: &Finding, b: &Finding) -> std::cmp::Ordering {
         let sort_key = |finding: &Finding| {
             (
-                finding.span.map(|span| span.start),
+                finding.span().map(|span| span.start),
                 finding.rule,
                 finding.role(),
-                finding.span.map(|span| span.end),
+                finding.span().map(|span| span.end),
             )
         };
         let name = |finding: &Finding| self.file(finding.file).source().name();

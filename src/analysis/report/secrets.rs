@@ -13,7 +13,7 @@ use crate::{
     analysis::finding::{Edit, FileId},
     base::{
         placeholder,
-        source::{Encoding, Source, Span, escaped},
+        source::{Encoding, FileSpan, Source, Span, escaped},
     },
     input::{
         client::{Client, ClientEntry, ParsedFile},
@@ -51,16 +51,16 @@ impl<'a> SecretsCache<'a> {
 
     /// Whether the text of an edit could contain a secret, or a value that is not on the allow list.
     pub(crate) fn could_reveal(&mut self, edit: &Edit) -> bool {
-        let entry = self.report.file(edit.file).parsed.whole().entry_at(edit.span.start);
+        let entry = self.report.file(edit.file).parsed.document().entry_at(edit.at.span.start);
         let rewrites_private_value = entry.is_some_and(|entry| {
-            !edit.span.is_empty()
-                && edit.span.end > entry.value_span.start
+            !edit.at.span.is_empty()
+                && edit.at.span.end > entry.value_span.start
                 && !is_public_setting(entry.key, entry.marked_value())
         });
         let secrets = self.file(edit.file);
         rewrites_private_value
             || secrets.scrub(&edit.text) != edit.text
-            || secrets.within(edit.span).next().is_some()
+            || secrets.within(edit.at.span).next().is_some()
     }
 
     /// Returns the secrets of one file.
@@ -167,11 +167,11 @@ impl Secrets {
             self.scan_joined_lines(entry);
             self.scan_tagged_value(entry);
             if is_key_material(entry) {
-                self.add(entry.span(), entry.key);
+                self.add_part(entry, &entry.location(), entry.key);
             } else if key_may_contain_value(entry)
                 && let Some(at) = secret_in_key(entry.key)
             {
-                self.add(entry.key_part(at..entry.key.len()), &entry.key[at..]);
+                self.add_part(entry, &entry.key_part(at..entry.key.len()), &entry.key[at..]);
             }
 
             if entry.marked_value() == UNKNOWN {
@@ -183,11 +183,11 @@ impl Secrets {
                 if is_whole_value {
                     referenced.extend(placeholder_names(entry));
                 }
-                let span = if is_whole_value { entry.value_span } else { entry.value_part(part) };
-                self.add(span, text);
+                let at = if is_whole_value { entry.value_location() } else { entry.value_part(part) };
+                self.add_part(entry, &at, text);
 
                 // The secret may also appear elsewhere in its raw source form.
-                let raw = entry.client().text(span);
+                let raw = at.text();
                 let is_expression = is_code && !raw.starts_with(['"', '\'']);
                 if raw != text && !is_expression {
                     self.add_text(&raw);
@@ -197,7 +197,7 @@ impl Secrets {
 
         // A value that a secret refers to with a placeholder is a secret too.
         for entry in file.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
-            self.add(entry.value_span, entry.marked_value());
+            self.add_part(entry, &entry.value_location(), entry.marked_value());
         }
     }
 
@@ -219,7 +219,7 @@ impl Secrets {
                     && (entry.key.contains('[') || (!is_unfinished && entry.key.contains('.')))
             };
             if follows_secret && !is_plain_setting(entry) && !is_known() && !is_setting_without_sign() {
-                self.add(entry.span(), entry.key);
+                self.add_part(entry, &entry.location(), entry.key);
                 self.add_text(entry.marked_value());
             } else {
                 // The lines after a JAAS entry are its options, which messages need to mention.
@@ -241,7 +241,7 @@ impl Secrets {
             let is_login = entry.key.contains("jaas") || is_jaas_word(entry.key);
             let ends_in_quotes = || entry.marked_value().matches('"').count() % 2 == 1;
             if is_login && ends_in_quotes() && !is_jaas_word(next.key) && KeyId::named(next.key).is_none() {
-                self.add(next.span(), next.key);
+                self.add_part(next, &next.location(), next.key);
             }
         }
     }
@@ -252,29 +252,29 @@ impl Secrets {
         if entry.marked_value() != UNKNOWN {
             return;
         }
-        let raw = entry.client().text(entry.value_span);
+        let raw = entry.raw_value();
         let Some((_, argument)) = raw.strip_prefix('!').and_then(|rest| rest.split_once(char::is_whitespace))
         else {
             return;
         };
         let argument = argument.trim().trim_matches(['"', '\'']);
         for part in secret_parts(entry.key, argument) {
-            self.add(entry.value_span, &argument[part]);
+            self.add_part(entry, &entry.value_location(), &argument[part]);
         }
     }
 
     /// Finds secrets on lines that a stray backslash or quote merged into the previous value. A message that
     /// quotes that value would otherwise leak them.
     fn scan_joined_lines(&mut self, entry: ClientEntry<'_>) {
-        let source = entry.client().source();
-        let is_continued = entry.last_line > entry.line && entry.value_span.end <= source.bytes().len();
+        let source = entry.source();
+        let is_continued = entry.last_line > entry.line && entry.is_in_own_file();
         if !is_continued
             || is_source_code(source.file_name())
             || !is_public_setting(entry.key, entry.marked_value())
         {
             return;
         }
-        let lines = source.line_at(entry.value_span.start) + 1..=entry.last_line;
+        let lines = entry.value_location().line() + 1..=entry.last_line;
         for line in lines.filter_map(|line| source.line_span(line)) {
             let text = source.text(line);
             let Some((key, value)) = text.split_once('=').or_else(|| text.split_once(": ")) else { continue };
@@ -306,6 +306,14 @@ impl Secrets {
         }
     }
 
+    /// Adds a secret at a place in `entry`. If the entry is in another file, only the secret's text can be hidden.
+    fn add_part(&mut self, entry: ClientEntry<'_>, at: &FileSpan, text: &str) {
+        if entry.is_in_own_file() {
+            self.spans.push(at.span);
+        }
+        self.add_text(text);
+    }
+
     fn add(&mut self, span: Span, text: &str) {
         self.spans.push(span);
         self.add_text(text);
@@ -333,16 +341,23 @@ impl Secrets {
 /// with a different key or value.
 pub(super) fn all_entries(file: &ParsedFile) -> impl Iterator<Item = ClientEntry<'_>> {
     let is_renamed = |entry: &ClientEntry<'_>| {
-        let raw = file.whole().entry_at(entry.key_span.start);
+        let raw = file.whole().entry_at(&entry.key_location());
         raw.is_none_or(|raw| (raw.key, raw.marked_value()) != (entry.key, entry.marked_value()))
     };
     let parts = file.parts().iter().filter(|part| part.source().name() == file.source().name());
     file.whole().entries().chain(parts.flat_map(Client::entries).filter(is_renamed))
 }
 
+/// Like [`all_entries`], without those that the clients get from other files.
+pub(super) fn own_entries(file: &ParsedFile) -> impl Iterator<Item = ClientEntry<'_>> {
+    all_entries(file).filter(ClientEntry::is_in_own_file)
+}
+
 /// Returns the names referenced by the `${name}` and `${name:default}` placeholders in an entry's value.
 pub(super) fn placeholder_names(entry: ClientEntry<'_>) -> impl Iterator<Item = &str> {
-    let raw = entry.client().source().borrowed_text(entry.value_span).unwrap_or(entry.marked_value());
+    let in_own_file =
+        if entry.is_in_own_file() { entry.source().borrowed_text(entry.value_location().span) } else { None };
+    let raw = in_own_file.unwrap_or(entry.marked_value());
     placeholder::names(raw)
 }
 

@@ -9,11 +9,14 @@ use super::{
 };
 use crate::{
     analysis::{finding::ClientKey, rule::project_facts::ProjectFacts},
-    base::{source::Span, stage::are_before_production, version::VersionSet},
+    base::{
+        source::{FileSpan, Span},
+        stage::are_before_production,
+        version::VersionSet,
+    },
     input::{
         client::{
-            Client, ConstructionCall, DeclaredClient, EvidenceLevel, FileSpan, Listener,
-            describe_declared_environments,
+            Client, ConstructionCall, DeclaredClient, EvidenceLevel, Listener, describe_declared_environments,
         },
         document::ClientIdentity,
         layout::is_source_code,

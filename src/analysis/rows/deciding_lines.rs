@@ -3,9 +3,12 @@
 use super::{delivery_mode::DeliveryMode, required_edit::assignment};
 use crate::{
     analysis::rule::{PROCESSING_GUARANTEE, display::display_key},
-    base::{source::Source, stage::Stage},
+    base::{
+        source::{FileSpan, Source},
+        stage::Stage,
+    },
     input::{
-        client::{CaveatEffect, ClientEntry, FileSpan, LayeredClient, split_own_name},
+        client::{CaveatEffect, ClientEntry, LayeredClient, split_own_name},
         layout::is_source_code,
     },
     kafka::{DeliveryGuarantee, IDEMPOTENCE_CONDITIONS, KeyId, Value, key},
@@ -252,7 +255,7 @@ impl WeakLine {
 impl SettingLine {
     fn new(key: &'static str, entry: ClientEntry<'_>, is_known: bool) -> Option<Self> {
         let via = entry.setting().and_then(|setting| setting.location()?.via.clone());
-        (!entry.span().is_empty()).then(|| Self {
+        (entry.has_text()).then(|| Self {
             key,
             at: entry.into(),
             via,

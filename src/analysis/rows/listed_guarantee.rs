@@ -70,14 +70,10 @@ impl ListedGuarantee {
 
     fn of(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) -> Self {
         let answer = client.guarantee_status(guarantee);
-        let overriding = client
-            .deciding_overrides(Some(guarantee), &answer)
-            .first()
-            .map(|line| (&line.at.source, line.at.span));
-        let place = overriding
-            .or_else(|| Some(client.configured.locate(client.configured.entry(answer.entry?).span())));
-        let location =
-            place.map(|(source, span)| (source.name().to_owned(), span, source.line_at(span.start)));
+        let overriding =
+            client.deciding_overrides(Some(guarantee), &answer).first().map(|line| line.at.clone());
+        let place = overriding.or_else(|| Some(client.configured.entry(answer.entry?).location()));
+        let location = place.map(|at| (at.source.name().to_owned(), at.span, at.line()));
         let lacking_on =
             (answer.holds == Some(false)).then_some(client.effective.version).into_iter().collect();
         Self { guarantee, answer, lacking_on, location, written: None, own: None, visible: None }

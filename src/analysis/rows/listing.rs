@@ -17,10 +17,10 @@ use crate::{
     },
     base::{
         sort::sorted_unique,
-        source::Span,
+        source::{FileSpan, Span},
         version::{Version, VersionSet},
     },
-    input::client::{Client, EvidenceLevel, FileSpan, LayeredClient},
+    input::client::{Client, EvidenceLevel, LayeredClient},
     kafka::{DeliveryGuarantee, Role, Value, key},
     model::{
         effective::{Setting, StartupVerdict},
@@ -53,8 +53,7 @@ impl ListedClient {
         for entry in client.configured.entries() {
             let hash = FixedState::default().hash_one((entry.key, entry.marked_value()));
             sum = sum.wrapping_add(hash);
-            let is_common =
-                entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
+            let is_common = !entry.has_text() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
             if !is_common {
                 self.distinctive_settings.push(hash);
             }
@@ -108,7 +107,7 @@ fn failing_line(client: &ResolvedClient<'_>) -> Option<FileSpan> {
     }
 
     let entry = client.entry(construction.refusal.as_ref()?.key?)?;
-    (!entry.span().is_empty()).then(|| entry.into())
+    (entry.has_text()).then(|| entry.into())
 }
 
 /// One client of a file, with the configurations to resolve for it.
@@ -183,11 +182,11 @@ impl<'a> ResolvablePart<'a> {
     /// Returns the span in the part's file that best represents the client with `role`.
     fn client_span(&self, role: Role) -> Option<Span> {
         let client = self.input.client;
-        let is_local = |span: &Span| client.locate(*span).0.name() == client.source().name();
-        let specific = self.input.entry_specific_to(role).map(|entry| client.entry(entry).span());
-        let spans = specific.into_iter().chain(client.entries().map(|entry| entry.span()));
+
+        let specific = self.input.entry_specific_to(role).map(|entry| client.entry(entry));
+        let spans = specific.into_iter().chain(client.entries()).filter_map(|entry| entry.span_in_own_file());
         let site = client.layered().and_then(|layered| layered.site);
-        site.into_iter().chain(spans).filter(|span| !span.is_empty()).find(is_local)
+        site.into_iter().chain(spans).find(|span| !span.is_empty())
     }
 
     fn listed_clients(&self, detail: RowDetail) -> Vec<ListedClient> {
@@ -272,11 +271,11 @@ impl<'a> ResolvablePart<'a> {
 fn placeholder_defaults(client: &Client) -> Vec<PlaceholderDefault> {
     let defaults = client.entries().filter_map(|entry| {
         let provenance = entry.setting()?.provenance.as_ref().filter(|provenance| provenance.uses_default)?;
-        let (source, span) = client.locate(entry.span());
+
         (client.last(entry.key)?.index == entry.index).then(|| PlaceholderDefault {
             key: entry.key.into(),
             variables: provenance.unset_names.clone(),
-            place: format!("{}:{}", source.name(), source.line_at(span.start)),
+            place: format!("{}:{}", entry.source().name(), entry.location().line()),
         })
     });
     defaults.collect()

@@ -149,19 +149,14 @@ fn check_with_brokers(client: &ClientTarget<'_>, brokers: &[&Client], options: &
 /// Adds a related location that shows where the reported value is defined. If the finding has no span, points
 /// it at the client's construction site.
 fn add_value_origin(finding: &mut Finding, client: &Client) {
-    let definition = finding.span.and_then(|span| {
-        let via = client.entry_at(span.start)?.setting()?.location()?.via.as_ref()?;
-        client.source_map()?.global_span(&via.source, via.span)
-    });
-    if let Some(span) = definition {
-        finding.related.push(Related {
-            file: finding.file,
-            span,
-            message: "the value comes from here".into(),
-        });
+    let definition =
+        finding.at.as_ref().and_then(|at| client.entry_at(at)?.setting()?.location()?.via.clone());
+    if let Some(at) = definition {
+        finding.related.push(Related { file: finding.file, at, message: "the value comes from here".into() });
     }
-
-    finding.span = finding.span.or_else(|| client.layered()?.site);
+    if finding.at.is_none() {
+        finding.at = client.site();
+    }
 }
 
 /// Groups a file's clients by application and profile. Yields each group that has at least two members.

@@ -47,7 +47,7 @@ pub(crate) fn check_client(target: &ClientTarget<'_>, options: &Options) -> Vec<
     // The branches of a template add only what is not reported yet.
     let mut in_branches = check_branches(&declared, options);
     in_branches.retain(|finding| {
-        findings.iter().all(|reported| (reported.rule, reported.span) != (finding.rule, finding.span))
+        findings.iter().all(|reported| (reported.rule, &reported.at) != (finding.rule, &finding.at))
     });
     findings.extend(in_branches);
     findings
@@ -68,7 +68,10 @@ fn check_branches(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> 
         let branch =
             target.with_subject(ClassifiedClient { classification: &classification, ..target.subject });
         for mut finding in run_rules(&branch, options) {
-            let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
+            let is_at_entry = finding
+                .at
+                .as_ref()
+                .is_some_and(|at| client.position(at) == client.position(&entry.location()));
             if !is_at_entry
                 || !PolicyFlag::SingleCause.applies_to(&finding)
                 || finding.outcome == Outcome::RefusesToStart
@@ -128,7 +131,7 @@ fn run_rules(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
         native::problems::report(check);
     }
 
-    let mut findings = policy::apply(collector.finish(), &input, options);
+    let mut findings = policy::apply(collector.finish(client), &input, options);
     if client.is_part() {
         for key in findings.iter_mut().flat_map(|finding| &mut finding.keys) {
             replace_with_raw_key(key, client);
@@ -218,9 +221,8 @@ fn triggered_rules(file: &RuleInput<'_>, settings: &ClientSettings<'_>) -> RuleS
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::rule::{CheckTarget, File};
+    use crate::analysis::{finding::ClientId, rule::CheckTarget};
     use crate::{
-        analysis::finding::FileId,
         analysis::rule::{BrokerFacts, rules},
         base::source::Source,
         input::reader::read,
@@ -233,9 +235,11 @@ mod tests {
             for (role, text) in example.files {
                 let document = read(Source::new("a.properties", text.as_bytes().to_vec()));
                 let classification = classify_as(&document, *role, "the example says so");
-                let file = File { id: FileId(0), parsed: &document, classification: &classification };
+
                 let options = Options { complete: example.complete, ..Options::default() };
-                let client = file.clients().next().unwrap();
+                let id = ClientId { file: 0, part: 0 };
+                let client =
+                    ClassifiedClient { id, client: document.whole(), classification: &classification };
                 let Some(input) = RuleInput::of(&CheckTarget::new(client, VersionSet::ALL), &options) else {
                     continue;
                 };
@@ -256,7 +260,8 @@ mod tests {
                         .iter()
                         .filter(|rule| rule.applies_to(view.role, version) && !triggered.contains(rule));
                     others.for_each(|rule| evaluate(rule, &cx, &mut found));
-                    let fired: Vec<&str> = found.finish().iter().map(|finding| finding.rule).collect();
+                    let fired: Vec<&str> =
+                        found.finish(input.client).iter().map(|finding| finding.rule).collect();
                     assert!(fired.is_empty(), "{fired:?} fire unasked at\n{text}");
                 }
             }

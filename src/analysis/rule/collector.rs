@@ -13,10 +13,10 @@ use crate::{
     analysis::finding::{Advice, Clause, FileId, Finding, InnerClient, Message, Outcome, Severity},
     base::{
         sort::group_by_key,
-        source::Span,
+        source::{FileSpan, Span},
         version::{Family, VersionSet},
     },
-    input::client::Correction,
+    input::client::{Client, Correction},
     kafka::Role,
     model::effective::exists,
 };
@@ -26,7 +26,7 @@ use crate::{
 pub(super) struct FindingSite {
     pub(super) file: FileId,
     /// The span to highlight, or `None` for a key that is not set.
-    pub(super) span: Option<Span>,
+    pub(super) at: Option<FileSpan>,
     /// The keys as spelt in the file, with the primary key first.
     pub(super) keys: Vec<String>,
     /// The affected roles. There are several if the clients of a file share the mistake.
@@ -49,8 +49,8 @@ impl Grade {
     }
 }
 
-/// A rule id with the file and span of a finding.
-type RuleLocation = (&'static str, FileId, Option<Span>);
+/// A rule id with the file and place of a finding.
+type RuleLocation = (&'static str, FileId, Option<FileSpan>);
 
 /// Accumulates the findings of one client or file.
 ///
@@ -79,7 +79,7 @@ impl Collector {
         clients: VersionSet,
         texts: impl FnOnce() -> Rendered,
     ) {
-        let location = (rule.id, site.file, site.span);
+        let location = (rule.id, site.file, site.at.clone());
         let latest = self.last_index.get(&location).copied();
         if let Some(index) = latest.and_then(|last| self.find_equal(last, grade, &site)) {
             let finding = &mut self.findings[index];
@@ -114,7 +114,7 @@ impl Collector {
             roles: site.roles,
             inner: site.inner.into_iter().collect(),
             clients,
-            ..texts().into_finding(rule, site.file, site.span)
+            ..texts().into_finding(rule, site.file, site.at)
         });
     }
 
@@ -136,19 +136,20 @@ impl Collector {
     }
 
     /// Merges the collected findings and returns them sorted by location and rule.
-    pub(super) fn finish(mut self) -> Vec<Finding> {
+    pub(super) fn finish(mut self, client: &Client) -> Vec<Finding> {
         // Frees the index, which can be large.
         (self.last_index, self.previous) = Default::default();
         for (index, messages) in self.messages.drain() {
             merge_messages(&mut self.findings[index], messages);
         }
         self.share_corrections();
-        self.merge_syntax_causes();
+        self.merge_syntax_causes(client);
         self.drop_superseded();
         self.merge_roles();
         self.merge_inner_clients();
         self.findings.sort_by(|a, b| {
-            let location = |finding: &Finding| (finding.file, finding.span.map(|span| span.start));
+            let location =
+                |finding: &Finding| (finding.file, finding.at.as_ref().map(|at| client.position(at)));
             location(a).cmp(&location(b)).then_with(|| a.rule.cmp(b.rule)).then_with(|| a.keys.cmp(&b.keys))
         });
         self.findings
@@ -157,13 +158,13 @@ impl Collector {
     /// Gives each finding the corrections of all that its rule has at its location. Merging then loses none.
     fn share_corrections(&mut self) {
         let mut by_location: HashMap<RuleLocation, Vec<Correction>> = HashMap::default();
-        for Finding { rule, file, span, corrections, .. } in &mut self.findings {
+        for Finding { rule, file, at, corrections, .. } in &mut self.findings {
             if !corrections.is_empty() {
-                by_location.entry((rule, *file, *span)).or_default().append(corrections);
+                by_location.entry((rule, *file, at.clone())).or_default().append(corrections);
             }
         }
         for finding in &mut self.findings {
-            if let Some(corrections) = by_location.get(&(finding.rule, finding.file, finding.span)) {
+            if let Some(corrections) = by_location.get(&(finding.rule, finding.file, finding.at.clone())) {
                 finding.add_corrections(corrections);
             }
         }
@@ -188,7 +189,7 @@ impl Collector {
                             == finding.clients.intersection(releases_with_roles(&other.roles)))
             };
 
-            let candidates = by_location.entry((finding.rule, finding.file, finding.span)).or_default();
+            let candidates = by_location.entry((finding.rule, finding.file, finding.at.clone())).or_default();
             if let Some(index) = candidates.iter().copied().find(|index| is_equal(&shared[*index])) {
                 let other = &mut shared[index];
                 let new_roles: Vec<_> =
@@ -218,7 +219,7 @@ impl Collector {
                 continue;
             }
 
-            let location = (finding.rule, finding.file, finding.span, finding.keys.first().cloned());
+            let location = (finding.rule, finding.file, finding.at.clone(), finding.keys.first().cloned());
             let earlier = locations.entry(location).or_default();
             for index in earlier.iter() {
                 let first = &mut merged[*index];
@@ -254,17 +255,17 @@ impl Collector {
         }
 
         let mut reported: HashMap<RuleLocation, VersionSet> = HashMap::default();
-        for Finding { rule, file, span, clients, .. } in &self.findings {
-            let releases = reported.entry((rule, *file, *span)).or_insert(VersionSet::NONE);
+        for Finding { rule, file, at, clients, .. } in &self.findings {
+            let releases = reported.entry((rule, *file, at.clone())).or_insert(VersionSet::NONE);
             *releases = releases.union(*clients);
         }
 
         for finding in &mut self.findings {
-            let marked = finding.related.iter().map(|related| (related.file, Some(related.span)));
-            let locations = marked.chain([(finding.file, finding.span)]).collect::<Vec<_>>();
+            let marked = finding.related.iter().map(|related| (related.file, Some(related.at.clone())));
+            let locations = marked.chain([(finding.file, finding.at.clone())]).collect::<Vec<_>>();
             for better in yields(finding) {
-                for (file, span) in &locations {
-                    if let Some(clients) = reported.get(&(better, *file, *span)) {
+                for (file, at) in &locations {
+                    if let Some(clients) = reported.get(&(better, *file, at.clone())) {
                         finding.clients = finding.clients.difference(*clients);
                     }
                 }
@@ -275,7 +276,7 @@ impl Collector {
 
     /// Merges each syntax finding into the client failure that it causes. The failure inherits its help and
     /// fix.
-    fn merge_syntax_causes(&mut self) {
+    fn merge_syntax_causes(&mut self, client: &Client) {
         let explains = |finding: &mut Finding| rule(finding.rule).is_some_and(|rule| rule.explains_refusals);
         let causes = self.findings.extract_if(.., explains).collect::<Vec<_>>();
         if causes.is_empty() {
@@ -287,16 +288,16 @@ impl Collector {
         for (index, finding) in self.findings.iter().enumerate() {
             let fails_later = finding.outcome == Outcome::FailsLater && finding.severity > Severity::Info;
             let fails = finding.outcome == Outcome::RefusesToStart || fails_later;
-            if fails && let Some(span) = finding.span {
-                refusals.push(((finding.file, finding.keys.first().cloned(), span.start), index));
+            if fails && let Some(at) = &finding.at {
+                refusals.push(((finding.file, finding.keys.first().cloned(), client.position(at)), index));
             }
         }
         let refusals = group_by_key(refusals);
 
         for mut cause in causes {
             // Only the last entry of the same key that starts at or before the cause can enclose it.
-            let location = cause.span.unwrap_or_default();
-            let at = (cause.file, cause.keys.first().cloned(), location.start);
+            let location = cause.at.clone().unwrap_or_else(|| client.source().at(Span::default()));
+            let at = (cause.file, cause.keys.first().cloned(), client.position(&location));
             let before = refusals[..refusals.partition_point(|(entry, _)| *entry <= at)].last();
             let enclosing = before
                 .filter(|((file, key, _), _)| *file == cause.file && key.as_ref() == cause.keys.first())
@@ -305,7 +306,11 @@ impl Collector {
             let mut explained = VersionSet::NONE;
             for index in enclosing {
                 let refusal = &mut self.findings[*index];
-                if refusal.span.is_none_or(|span| span.end < location.end) {
+                if refusal
+                    .at
+                    .as_ref()
+                    .is_none_or(|at| !at.is_in(&location.source) || at.span.end < location.span.end)
+                {
                     continue;
                 }
                 explained = explained.union(refusal.clients);

@@ -40,7 +40,11 @@ impl CommentCheck<'_> {
             severity: severity.map_or(rule.severity, |(_, severity)| *severity),
             roles: self.file.classification.roles(),
             clients,
-            ..Rendered::of(rule, details, None).into_finding(rule, self.file.id, Some(span))
+            ..Rendered::of(rule, details, None).into_finding(
+                rule,
+                self.file.id,
+                Some(self.file.parsed.source().at(span)),
+            )
         })
     }
 

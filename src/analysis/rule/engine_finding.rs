@@ -6,20 +6,20 @@ use super::{
 };
 use crate::{
     analysis::finding::{FileId, Finding},
-    base::source::Span,
+    base::source::FileSpan,
 };
 
 /// Creates a finding on behalf of the engine, with no keys, roles or releases.
 pub(crate) fn engine_finding(
     rule: impl Into<NativeRule>,
     file: FileId,
-    span: Option<Span>,
+    at: Option<FileSpan>,
     details: &Details,
 ) -> Finding {
-    bare_finding(Rule::of(rule), file, span, details)
+    bare_finding(Rule::of(rule), file, at, details)
 }
 
 /// Like [`engine_finding`], for a rule that need not be native.
-pub(crate) fn bare_finding(rule: &Rule, file: FileId, span: Option<Span>, details: &Details) -> Finding {
-    Rendered::of(rule, details, None).into_finding(rule, file, span)
+pub(crate) fn bare_finding(rule: &Rule, file: FileId, at: Option<FileSpan>, details: &Details) -> Finding {
+    Rendered::of(rule, details, None).into_finding(rule, file, at)
 }

@@ -12,11 +12,8 @@ use super::{
 };
 use crate::{
     analysis::finding::{Edit, Outcome, Related, Severity},
-    base::{source::Span, text::join_and, version::VersionSet},
-    input::{
-        client::{ClientEntry, Correction},
-        document::Change,
-    },
+    base::{source::FileSpan, text::join_and, version::VersionSet},
+    input::client::{ClientEntry, Correction, FileChange},
     kafka::{KeyId, Role, key},
     model::resolve::ClientSettings,
 };
@@ -37,8 +34,8 @@ pub(super) struct FileContext<'a> {
 pub(super) struct FindingLocation<'a> {
     /// The entry that fills `{key}` and `{value}` in the rule's messages.
     pub(super) entry: Option<ClientEntry<'a>>,
-    /// The span to highlight, or `None` for a key that is not set.
-    pub(super) span: Option<Span>,
+    /// The text to highlight, or `None` for a key that is not set.
+    pub(super) at: Option<FileSpan>,
     /// The keys as spelt in the file, with the primary key first.
     pub(super) keys: Vec<String>,
     /// A severity and outcome that override the rule's defaults.
@@ -52,7 +49,7 @@ impl<'a> From<ClientEntry<'a>> for FindingLocation<'a> {
     fn from(entry: ClientEntry<'a>) -> Self {
         Self {
             entry: Some(entry),
-            span: Some(entry.span()),
+            at: Some(entry.location()),
             keys: vec![entry.key.to_owned()],
             grade: None,
             related: Vec::new(),
@@ -76,9 +73,9 @@ impl FindingBuilder<'_, '_> {
         self
     }
 
-    /// Highlights `span` instead of the whole entry.
-    pub(super) fn span(mut self, span: Span) -> Self {
-        self.location.span = Some(span);
+    /// Highlights `at` instead of the whole entry.
+    pub(super) fn highlight(mut self, at: FileSpan) -> Self {
+        self.location.at = Some(at);
         self
     }
 
@@ -121,7 +118,7 @@ impl FindingBuilder<'_, '_> {
     }
 
     /// Sets the edits of the rule's fix.
-    pub(super) fn fix(mut self, changes: impl IntoIterator<Item = Change>) -> Self {
+    pub(super) fn fix(mut self, changes: impl IntoIterator<Item = FileChange>) -> Self {
         self.details.edits = changes.into_iter().map(|change| Edit::of(self.cx.file.id, change)).collect();
         self
     }
@@ -196,13 +193,13 @@ impl<'a> FileContext<'a> {
         details: impl FnOnce() -> Details,
     ) {
         let Some(rule) = self.applicable_rule(rule) else { return };
-        let FindingLocation { entry, span, keys, grade, related } = location;
+        let FindingLocation { entry, at, keys, grade, related } = location;
         let grade = grade.unwrap_or(Grade::of(rule));
         debug_assert!(grade.severity <= rule.severest, "{} says {:?}", rule.id, grade.severity);
 
         let file = self.file;
-        let site =
-            FindingSite { file: file.id, span, keys, roles: self.affected_roles(rule, span), inner: None };
+        let roles = self.affected_roles(rule, at.as_ref());
+        let site = FindingSite { file: file.id, at, keys, roles, inner: None };
         self.findings.add(rule, grade, site, rule.releases().intersection(self.clients), || {
             let mut details = details();
             if let Some(entry) = entry {
@@ -220,24 +217,24 @@ impl<'a> FileContext<'a> {
                 let setting = || format!("{}={}", display_key(entry.key), file.display_value(entry));
                 let message =
                     rule.texts.related.map_or_else(|| setting().into(), |text| render(text, &details, None));
-                Related { file: file.id, span: entry.span(), message }
+                Related { file: file.id, at: entry.location(), message }
             };
             rendered.related = related.into_iter().map(to_related).collect();
             rendered
         });
     }
 
-    /// Returns the client roles affected by a finding at `span`. Prefers the roles that receive the entry
+    /// Returns the client roles affected by a finding at `at`. Prefers the roles that receive the entry
     /// there and, among those, the roles that `rule` applies to.
-    pub(super) fn affected_roles(&self, rule: &Rule, span: Option<Span>) -> Vec<Role> {
+    pub(super) fn affected_roles(&self, rule: &Rule, at: Option<&FileSpan>) -> Vec<Role> {
         let views = &self.file.views;
         if let [view] = views.as_slice() {
             return vec![view.role];
         }
 
-        let entry = span.and_then(|span| {
-            let entry = self.file.client.entry_at(span.start)?;
-            (span.end <= entry.span().end).then_some(entry)
+        let entry = at.and_then(|at| {
+            let entry = self.file.client.entry_at(at)?;
+            (at.span.end <= entry.location().span.end).then_some(entry)
         });
         let receives_entry =
             |view: &&ClientSettings<'_>| entry.is_some_and(|entry| view.key_for_entry(entry.index).is_some());

@@ -9,8 +9,8 @@ use crate::{
     analysis::finding::{Edit, Fix},
     base::{text::join_and, version::Family},
     input::{
-        client::{ClientEntry, Correction},
-        document::{Change, NewEntry},
+        client::{ClientEntry, Correction, FileChange},
+        document::NewEntry,
     },
     kafka::KeyId,
     model::effective::SetBy,
@@ -87,7 +87,7 @@ pub(super) fn set_value_change(
     key: KeyId,
     value: &str,
     at: Option<KeyRef>,
-) -> Option<Change> {
+) -> Option<FileChange> {
     if let Some(entry) = explicit_entry(client, key) {
         return entry.with_value(value);
     }

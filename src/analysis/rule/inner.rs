@@ -81,17 +81,17 @@ pub(super) fn check_with_worker(
             check_inner_client(connector, &resolved, client, &options.facts, options, &mut findings);
         }
     }
-    let mut findings = findings.finish();
+    let mut findings = findings.finish(connector.client);
 
     let mut without_worker = Collector::default();
     check_inner_clients(connector, clients, options, &mut without_worker);
-    let without_worker = without_worker.finish();
+    let without_worker = without_worker.finish(connector.client);
 
     // For anything less than a failure, the worker's setting may be the cause.
     findings
         .retain(|finding| finding.severity == Severity::Error && finding.outcome == Outcome::RefusesToStart);
     findings.retain(|finding| {
-        !without_worker.iter().any(|other| (other.rule, other.span) == (finding.rule, finding.span))
+        !without_worker.iter().any(|other| (other.rule, &other.at) == (finding.rule, &finding.at))
     });
     findings
 }

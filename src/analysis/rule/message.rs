@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{Advice, Edit, FileId, Finding, Fix, Message, Related, Removal},
-    base::{source::Span, version::Family},
+    base::{source::FileSpan, version::Family},
     input::client::Correction,
     kafka::{KeyId, Value},
 };
@@ -123,10 +123,10 @@ impl Rendered {
     }
 
     /// Returns a finding of `rule` that has these texts, but no keys or releases.
-    pub(super) fn into_finding(self, rule: &Rule, file: FileId, span: Option<Span>) -> Finding {
+    pub(super) fn into_finding(self, rule: &Rule, file: FileId, at: Option<FileSpan>) -> Finding {
         let Self { message, label, advice, related, fix, corrections } = self;
         Finding {
-            span,
+            at,
             message,
             label,
             related,

@@ -57,7 +57,8 @@ pub(super) fn check_clients(inputs: &[RuleInput<'_>], options: &Options) -> Vec<
                     options,
                     &mut collector,
                 );
-                let of_pair = policy::apply_to_pair(collector.finish(), subject, other, options);
+                let of_pair =
+                    policy::apply_to_pair(collector.finish(subject.client), subject, other, options);
                 if !of_pair.is_empty() {
                     findings.extend(of_pair);
                     break;

@@ -13,7 +13,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{Clause, InnerClient, Outcome, Related, Severity},
-    base::{source::Span, text::join_and, version::VersionSet},
+    base::{source::FileSpan, text::join_and, version::VersionSet},
     input::{client::Host, document::Because},
     kafka::{KeyId, Role, Value},
     model::{effective::SetBy, framework::FrameworkClient},
@@ -74,9 +74,9 @@ pub(super) fn report(
     }
 
     let file = first.and_then(|key| cx.setting(key)).map_or(cx.own.file.id, |(client, _)| client.file.id);
-    let span = primary.map(|(_, entry)| entry.span());
+    let place = primary.map(|(_, entry)| entry.location());
     let roles = vec![if cx.inner.is_some() { cx.own.file.role } else { cx.own.effective.role }];
-    let site = FindingSite { file, span, keys: names, roles, inner: cx.inner.map(inner_client) };
+    let site = FindingSite { file, at: place.clone(), keys: names, roles, inner: cx.inner.map(inner_client) };
 
     findings.add(rule, grade, site, VersionSet::one(cx.own.effective.version), || {
         let details = details();
@@ -85,7 +85,7 @@ pub(super) fn report(
             .iter()
             .skip(1)
             .chain(&details.cause)
-            .filter_map(|key| related_location(rule, cx, *key, span, &details))
+            .filter_map(|key| related_location(rule, cx, *key, place.as_ref(), &details))
             .collect();
 
         let is_local =
@@ -151,17 +151,18 @@ fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Optio
     from_framework.into_iter().chain(from_worker).reduce(|first, second| format!("{first}; {second}"))
 }
 
-/// Returns the related location for a secondary key of a finding, unless it is the `primary` span.
+/// Returns the related location for a secondary key of a finding, unless it is the `primary` place.
 fn related_location(
     rule: &Rule,
     cx: &ClientContext<'_>,
     key: KeyRef,
-    primary: Option<Span>,
+    primary: Option<&FileSpan>,
     details: &Details,
 ) -> Option<Related> {
     let (client, entry) = cx.entry(key)?;
     let name = key.key()?.name();
     let setting = || format!("{}={}", entry.key, display_value(name, entry.marked_value()));
     let message = rule.texts.related.map_or_else(|| setting().into(), |text| render(text, details, Some(cx)));
-    (Some(entry.span()) != primary).then(|| Related { file: client.file.id, span: entry.span(), message })
+    let at = entry.location();
+    (Some(&at) != primary).then_some(Related { file: client.file.id, at, message })
 }

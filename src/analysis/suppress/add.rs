@@ -22,7 +22,7 @@ pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str
     for finding in
         findings.iter().filter(|finding| finding.file == file && !is_suppression_rule(finding.rule))
     {
-        let line = finding.span.map(|span| document.source().line_at(span.start));
+        let line = finding.span().map(|span| document.source().line_at(span.start));
         let entry = line.and_then(|line| document.entry_on(line));
         let line = entry.map(|entry| document.first_joined_line(entry.line)).or(line);
 
@@ -49,8 +49,8 @@ pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str
     for change in changes {
         match edits.first_mut() {
             // Merge two insertions at the same offset.
-            Some(first) if first.span.start == change.span.start => first.text.push_str(&change.text),
-            _ => edits.push(Edit::of(file, change)),
+            Some(first) if first.at.span.start == change.span.start => first.text.push_str(&change.text),
+            _ => edits.push(Edit::of(file, (document.source().clone(), change))),
         }
     }
     edits

@@ -219,7 +219,7 @@ fn report_malformed(check: &CommentCheck<'_>, malformed: &MalformedDirective) ->
 }
 
 fn replace_span(check: &CommentCheck<'_>, span: Span, text: &str) -> Edit {
-    Edit { file: check.file.id, span, text: text.to_owned() }
+    Edit { file: check.file.id, at: check.file.parsed.source().at(span), text: text.to_owned() }
 }
 
 /// Returns the span of a rule id in a list, including the comma that separates it from its neighbour.

@@ -12,6 +12,7 @@ use crate::{
             rule,
         },
     },
+    base::source::FileSpan,
     input::document::Document,
 };
 
@@ -65,8 +66,10 @@ impl<'a> DirectiveIndex<'a> {
     /// Returns the index of the first directive that names the finding's rule with exactly this demand.
     fn match_demand(&mut self, finding: &Finding, demand: Option<&'static str>) -> Option<usize> {
         let document = self.document;
-        let related = finding.related.iter().filter(|other| other.file == self.file).map(|other| other.span);
-        let lines = finding.span.into_iter().chain(related).map(|span| {
+        let related = finding.related.iter().filter(|other| other.file == self.file).map(|other| &other.at);
+        // A finding that was not moved may point into another file of its client.
+        let places = finding.at.iter().chain(related).filter(|at| at.is_in(document.source()));
+        let lines = places.map(|FileSpan { span, .. }| {
             let line = document.source().line_at(span.start);
             document.entry_on(line).map_or(line, |entry| document.first_joined_line(entry.line))
         });

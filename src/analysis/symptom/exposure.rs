@@ -5,7 +5,7 @@ use serde::Deserialize;
 use crate::{
     analysis::{report::Secrets, rows::ListedClient},
     base::version::Family,
-    input::client::Host,
+    input::client::{ClientEntry, Host},
     kafka::{
         DeliveryGuarantee, HIDDEN, KeyId, Role, Value,
         family::keys::{kafka_go, sarama},
@@ -339,11 +339,8 @@ impl Assessment<'_, '_> {
         let is_guess = is_default && self.row.is_release_assumed && exposure == Exposure::Protected;
         let exposure = if is_guess { Exposure::Assumed } else { exposure };
 
-        let span = entry.map(|entry| client.entry(entry).span()).filter(|span| !span.is_empty());
-        let line = span.map(|span| {
-            let (source, span) = client.locate(span);
-            format!("{}:{}", source.name(), source.line_at(span.start))
-        });
+        let entry = entry.map(|index| client.entry(index)).filter(ClientEntry::has_text);
+        let line = entry.map(|entry| format!("{}:{}", entry.source().name(), entry.location().line()));
 
         self.statements.push(Statement {
             subject: self.subject,

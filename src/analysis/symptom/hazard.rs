@@ -14,6 +14,7 @@ use crate::{
         rows::ListedClient,
         rule::rule,
     },
+    base::source::FileSpan,
     input::client::{Client, ClientEntry},
     kafka::{DeliveryUse, Role},
 };
@@ -54,7 +55,7 @@ impl Hazard {
             for risk in risks_of(finding) {
                 hazards.push(Self {
                     path: source.name().into(),
-                    line: finding.span.map(|span| source.line_at(span.start)),
+                    line: finding.at.as_ref().map(FileSpan::line),
                     roles: roles.clone().collect(),
                     risk,
                     text: format!("this service has the finding {} ({title})", finding.rule),

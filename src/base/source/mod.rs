@@ -3,6 +3,7 @@
 mod decoded;
 mod encoding;
 mod escape;
+mod file_span;
 mod path;
 mod span;
 pub(crate) mod steps;
@@ -12,6 +13,7 @@ use std::borrow::Cow;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
+pub use self::file_span::FileSpan;
 pub use decoded::DecodedText;
 pub(crate) use encoding::{decode, decode_stream, is_utf16};
 pub use escape::{escaped, is_unsafe, push_escaped};

@@ -8,9 +8,12 @@ use std::{
 
 use super::adopt;
 use crate::{
-    base::{source::Source, version::Version},
+    base::{
+        source::{FileSpan, Source},
+        version::Version,
+    },
     engine::lint::{Error, Lookup, NoNotices, files, load_clients},
-    input::client::{Client, ClientEntry, FileSpan, LayerSetting, LayeredClient, ParsedFile},
+    input::client::{Client, ClientEntry, LayerSetting, LayeredClient, ParsedFile},
     model::{
         classify::{Classification, classify},
         resolve::{ClientConfig, ClientRef},

@@ -13,8 +13,8 @@ use crate::{
         version::Family,
     },
     input::{
-        client::{Client, ParsedFile},
-        document::{Change, NewEntry},
+        client::{Client, FileChange, ParsedFile},
+        document::NewEntry,
         reader,
     },
     kafka::Role,
@@ -72,7 +72,7 @@ impl PinnedFile {
     fn insert(&mut self, pins: &[PinInsertion<'_>], inserted: &mut InsertedSpans) -> Option<()> {
         // The line may already have been inserted for another client of the file.
         let missing = pins.iter().filter(|pin| !pin.is_present_in(&self.parsed));
-        let mut changes: Vec<Change> =
+        let mut changes: Vec<FileChange> =
             missing.map(|pin| pin.to_change(&self.parsed)).collect::<Option<_>>()?;
         if changes.is_empty() {
             return Some(());
@@ -82,10 +82,10 @@ impl PinnedFile {
             .filter(|parsed| pins.iter().all(|pin| pin.is_present_in(parsed)))?;
 
         let source = self.parsed.source();
-        changes.sort_by_key(|change| change.span);
+        changes.sort_by_key(|(_, change)| change.span);
         for edit in changes.into_iter().rev().map(|change| Edit::of(FileId(0), change)) {
-            let added_length = encode_edit_text(&edit, source).len().saturating_sub(edit.span.len());
-            inserted.insert(edit.span.start, added_length);
+            let added_length = encode_edit_text(&edit, source).len().saturating_sub(edit.at.span.len());
+            inserted.insert(edit.at.span.start, added_length);
         }
         self.parsed = parsed;
         Some(())
@@ -117,7 +117,7 @@ impl PinInsertion<'_> {
         }
     }
 
-    fn to_change(&self, file: &ParsedFile) -> Option<Change> {
+    fn to_change(&self, file: &ParsedFile) -> Option<FileChange> {
         let (part, key) = self.target(file)?;
         part.with_entry(None, NewEntry { key: &key, value: &self.value, because: &self.reason })
     }
@@ -228,7 +228,7 @@ impl InsertedSpans {
 }
 
 /// Applies `changes` and reparses the file. Returns `None` if they cannot be applied or fail verification.
-pub(super) fn apply_changes(file: &ParsedFile, changes: Vec<Change>) -> Option<ParsedFile> {
+pub(super) fn apply_changes(file: &ParsedFile, changes: Vec<FileChange>) -> Option<ParsedFile> {
     let source = file.source();
     let edits: Vec<Edit> = changes.into_iter().map(|change| Edit::of(FileId(0), change)).collect();
     let after = reader::reread(file, Source::new(source.name(), apply_edits(source, &edits)?));

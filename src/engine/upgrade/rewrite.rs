@@ -5,7 +5,7 @@ use super::{
     run::ClientUpgrade,
 };
 use crate::{
-    base::source::Span,
+    base::source::FileSpan,
     input::client::{ClientEntry, ParsedFile},
     model::effective::Setting,
 };
@@ -38,18 +38,18 @@ fn removable_entries<'a>(clients: &[ClientUpgrade<'a>]) -> Vec<ClientEntry<'a>> 
     let mut entries: Vec<ClientEntry<'a>> = Vec::new();
     for client in clients {
         for new in client.adopt.iter().map(|index| entry(client, *index)) {
-            if entries.iter().all(|listed| listed.key_span != new.key_span) {
+            if entries.iter().all(|listed| listed.key_location() != new.key_location()) {
                 entries.push(new);
             }
         }
     }
 
-    let needs = |client: &ClientUpgrade<'a>, at: Span| {
-        let is_same_entry = |index: &usize| entry(client, *index).key_span == at;
+    let needs = |client: &ClientUpgrade<'a>, at: &FileSpan| {
+        let is_same_entry = |index: &usize| entry(client, *index).key_location() == *at;
         let settings = client.changes.after.iter().flat_map(|after| &after.settings);
         settings.filter_map(Setting::entry).any(|index| is_same_entry(&index))
             && !client.adopt.iter().any(is_same_entry)
     };
-    entries.retain(|entry| !clients.iter().any(|client| needs(client, entry.key_span)));
+    entries.retain(|entry| !clients.iter().any(|client| needs(client, &entry.key_location())));
     entries
 }

@@ -157,7 +157,7 @@ impl ClientUpgrade<'_> {
 fn remove_milder_findings(new: &mut Vec<Finding>, gone: &mut Vec<Finding>) {
     new.retain(|after| {
         let is_more_severe = |before: &Finding| {
-            (before.rule, before.span, before.outcome) == (after.rule, after.span, after.outcome)
+            (before.rule, &before.at, before.outcome) == (after.rule, &after.at, after.outcome)
                 && before.severity > after.severity
         };
         let Some(index) = gone.iter().position(is_more_severe) else { return true };

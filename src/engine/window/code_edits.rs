@@ -1,9 +1,9 @@
 //! Writes a setting into source code, in the style of the lines around it.
 
 use crate::{
-    base::source::{Source, Span},
+    base::source::{FileSpan, Source, Span},
     input::{
-        client::{Client, ClientEntry, ExactlyOnceSink, FileSpan},
+        client::{Client, ClientEntry, ExactlyOnceSink, FileChange},
         document::Change,
         reader,
     },
@@ -17,7 +17,7 @@ fn line_before(source: &Source, offset: usize) -> Option<(&str, usize)> {
 
 /// Returns the indentation of an entry's line, or `usize::MAX` if the entry is not in code.
 pub(super) fn indentation(entry: ClientEntry<'_>) -> usize {
-    let (source, span) = entry.client().locate(entry.key_span);
+    let FileSpan { source, span } = &entry.key_location();
     if !reader::is_source_code(source.file_name()) {
         return usize::MAX;
     }
@@ -25,7 +25,7 @@ pub(super) fn indentation(entry: ClientEntry<'_>) -> usize {
 }
 
 /// Adds `setProperty` to the builder of a Flink sink, before the call that selects exactly-once.
-pub(super) fn insert_builder_call(sink: &Client, key: &str, value: &str) -> Option<(Source, Change)> {
+pub(super) fn insert_builder_call(sink: &Client, key: &str, value: &str) -> Option<FileChange> {
     let FileSpan { source, span } = &ExactlyOnceSink::of(sink)?.guarantee;
     let receiver = line_before(source, span.start)?.0.strip_suffix('.')?;
     let indent = if receiver.trim().is_empty() { format!("\n{receiver}") } else { String::new() };
@@ -35,13 +35,9 @@ pub(super) fn insert_builder_call(sink: &Client, key: &str, value: &str) -> Opti
 
 /// Returns an edit that inserts a line setting `key` next to `entry`, copying its style:
 /// `props.put(key, value);` or `key: value,`.
-pub(super) fn insert_similar_line(
-    entry: ClientEntry<'_>,
-    key: &str,
-    value: &str,
-) -> Option<(Source, Change)> {
-    let (source, key_span) = entry.client().locate(entry.key_span);
-    let (_, value_span) = entry.client().locate(entry.value_span);
+pub(super) fn insert_similar_line(entry: ClientEntry<'_>, key: &str, value: &str) -> Option<FileChange> {
+    let source = entry.source();
+    let [key_span, value_span] = [entry.key_location().span, entry.value_location().span];
     let (before, start) = line_before(source, key_span.start)?;
     let between = source.borrowed_text(Span::new(key_span.end, value_span.start.max(key_span.end)))?;
     let after = source.bytes().get(value_span.end..)?.split(|byte| *byte == b'\n').next()?;
@@ -74,8 +70,8 @@ pub(super) fn insert_similar_line(
 }
 
 /// Replaces a value in code that consists only of literals, such as `10 * 60 * 1000 + ""`.
-pub(super) fn replace_arithmetic(entry: ClientEntry<'_>, value: &str) -> Option<(Source, Change)> {
-    let (source, span) = entry.client().locate(entry.value_span);
+pub(super) fn replace_arithmetic(entry: ClientEntry<'_>, value: &str) -> Option<FileChange> {
+    let FileSpan { source, span } = entry.value_location();
     if !reader::is_source_code(source.file_name()) {
         return None;
     }
@@ -87,5 +83,5 @@ pub(super) fn replace_arithmetic(entry: ClientEntry<'_>, value: &str) -> Option<
     // An expression that was converted to a string is replaced with a string.
     let text = if numbers == expression { value.to_owned() } else { format!("\"{value}\"") };
     let is_arithmetic = numbers.chars().all(|c| c.is_ascii_digit() || " *+()_L".contains(c));
-    is_arithmetic.then(|| (source.clone(), Change { span, text }))
+    is_arithmetic.then(|| (source, Change { span, text }))
 }

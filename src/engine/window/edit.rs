@@ -174,20 +174,16 @@ impl<'a> TimeoutWriter<'a> {
             .timeout_entry_to_edit(self.release)
             .filter(|entry| client.declared().is_none() || entry.source().name() == client.source().name());
 
-        let local = |change: Change| {
-            let (source, span) = client.locate(change.span);
-            (source.clone(), Change { span, ..change })
-        };
         let new_value = |(source, change)| PossibleEdit { source, change, is_new_line: false };
         let new_line = |(source, change)| PossibleEdit { source, change, is_new_line: true };
 
         let replaced = entry.and_then(|entry| entry.with_value(&value));
-        let mut edits = Vec::from_iter(replaced.map(local).map(new_value));
+        let mut edits = Vec::from_iter(replaced.map(new_value));
 
         let is_new_key = entry.is_none_or(|entry| entry.raw_key() != client.name_of(&key));
         if is_new_key {
             let added = client.with_entry(None, NewEntry::new(&key, &value));
-            edits.extend(added.map(local).map(new_line));
+            edits.extend(added.map(new_line));
         }
 
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)).map(new_value));

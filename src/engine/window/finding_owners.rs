@@ -16,8 +16,8 @@ impl Query {
         let name = file.source().name();
         let has_line = |configured: &Client| {
             configured.entries().any(|entry| {
-                let (source, span) = entry.client().locate(entry.span());
-                source.name() == name && finding.span.is_some_and(|reported| span.contains(reported.start))
+                entry.source().name() == name
+                    && finding.span().is_some_and(|reported| entry.location().span.contains(reported.start))
             })
         };
 

@@ -4,16 +4,20 @@ use std::path::Path;
 
 use super::participant::Participant;
 use crate::{
-    analysis::finding::{FileId, Finding, Outcome, Severity},
-    analysis::report::Secrets,
-    analysis::rule::{
-        BrokerFacts, Fact, File, Options, check,
-        definition::{KeyRef, KeyTest},
-        intended_key, rule,
+    analysis::{
+        finding::{FileId, Finding, Outcome, Severity},
+        report::Secrets,
+        rule::{
+            BrokerFacts, Fact, File, Options, check,
+            definition::{KeyRef, KeyTest},
+            intended_key, rule,
+        },
     },
-    base::rule_id,
-    base::source::Source,
-    base::version::{Family, Version, VersionSet, release},
+    base::{
+        rule_id,
+        source::{FileSpan, Source},
+        version::{Family, Version, VersionSet, release},
+    },
     engine::lint::{Context, Task},
     input::reader,
     kafka::{Role, key},
@@ -59,8 +63,8 @@ pub(super) fn check_files(
             }
 
             let about = affected_key.and_then(|(_, input)| *input);
-            let (source, span) = part.configured.locate(finding.span.unwrap_or_default());
-            let line = finding.span.is_some().then(|| source.line_at(span.start));
+            let source = finding.at.as_ref().map_or(part.configured.source(), |at| &at.source);
+            let line = finding.at.as_ref().map(FileSpan::line);
             let place = Some((source.name().to_owned(), line));
             let note = finding_to_note(&finding, |text| secrets.clean(text).into_owned());
             notes.push((finding.clients, Note { place, about, ..note }));

@@ -72,7 +72,8 @@ impl LimitEdit {
         }
 
         let changes = changes_for(&before, &limits)?;
-        let edits: Vec<_> = changes.iter().map(|change| Edit::of(FileId(0), change.clone())).collect();
+        let edits: Vec<_> =
+            changes.iter().map(|change| Edit::of(FileId(0), (before.clone(), change.clone()))).collect();
         let after = Source::new(before.name(), apply_edits(&before, &edits)?);
         Some(Self { before, after, changes, limits })
     }

@@ -77,7 +77,7 @@ impl EditPlan {
         });
 
         let [_, text] = self.files.entry(file).or_insert_with(|| [source.clone(), source.clone()]);
-        let bytes = apply_edits(text, &[Edit::of(FileId(0), change.clone())]);
+        let bytes = apply_edits(text, &[Edit::of(FileId(0), (source.clone(), change.clone()))]);
         *text = Source::new(source.name(), bytes.expect("the edit was tried on the same bytes"));
     }
 

@@ -24,7 +24,12 @@ use crate::{
             message::Details,
         },
     },
-    base::{sort::unique_in_order, source::Span, text::join_and, version::VersionSet},
+    base::{
+        sort::unique_in_order,
+        source::{FileSpan, Span},
+        text::join_and,
+        version::VersionSet,
+    },
     engine::lint::load::inventory::Inventory,
     input::client::{ClientEntry, ExactlyOnceSink},
     kafka::{DeliveryGuarantee, Role, key},
@@ -108,7 +113,9 @@ impl SavedClient<'_> {
         details.arguments.push((Argument::Accepted, describe_window(solution)));
         if let Some(edit) = edit {
             let file = inventory.index_of(&edit.source);
-            details.edits.extend(file.map(|file| Edit::of(FileId(file), edit.change.clone())));
+            details
+                .edits
+                .extend(file.map(|file| Edit::of(FileId(file), (edit.source.clone(), edit.change.clone()))));
             details.arguments.push((Argument::Meant, edit.timeout.format_assignment(answer.timeout_key)));
         }
         details
@@ -231,7 +238,12 @@ impl SavedClient<'_> {
             keys: vec![query.request.timeout_key.unwrap_or(key::TRANSACTION_TIMEOUT_MS.name()).into()],
             roles: query.owner().map(|owner| owner.role).into_iter().collect(),
             clients: releases,
-            ..engine_finding(rule, FileId(file), span, details)
+            ..engine_finding(
+                rule,
+                FileId(file),
+                span.map(|span| inventory.files[file].parsed.source().at(span)),
+                details,
+            )
         };
 
         WindowFinding { clients: [vec![id], client.merged.clone()].concat(), finding, only_cause: None }
@@ -248,13 +260,15 @@ fn edits_of_limits(
     let mut by_file = BTreeMap::new();
     for limit in limits {
         for edit in plan.edits_raising(limit, query)? {
-            by_file.insert(inventory.index_of(&edit.before)?, &edit.changes);
+            by_file.insert(inventory.index_of(&edit.before)?, edit);
         }
     }
 
     let mut edits = Vec::new();
-    for (file, changes) in by_file {
-        edits.extend(changes.iter().map(|change| Edit::of(FileId(file), change.clone())));
+    for (file, edit) in by_file {
+        edits.extend(
+            edit.changes.iter().map(|change| Edit::of(FileId(file), (edit.before.clone(), change.clone()))),
+        );
     }
     Some(edits)
 }
@@ -271,8 +285,8 @@ fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(
     let owner = query.owner()?;
     let release = query.request.client;
     let entry_place = |entry: ClientEntry<'_>| {
-        let (source, span) = entry.client().locate(entry.span());
-        if span.is_empty() { None } else { Some((inventory.index_of(source)?, span)) }
+        let FileSpan { source, span } = entry.location();
+        if span.is_empty() { None } else { Some((inventory.index_of(&source)?, span)) }
     };
 
     let worker = query.participants.iter().filter(|participant| participant.role == Role::ConnectWorker);

@@ -76,7 +76,7 @@ pub(super) fn reload(
 
 /// Applies a change to `source`. The inner result is an error if another setting would change too.
 pub(super) fn apply(source: &Source, change: Change) -> Option<Result<Source, SideEffect>> {
-    let edit = Edit::of(FileId(0), change);
+    let edit = Edit::of(FileId(0), (source.clone(), change));
     let changed = Source::new(source.name(), apply_edits(source, std::slice::from_ref(&edit))?);
     let [before, after] = [source, &changed].map(|source| reader::read(source.clone()));
     Some(verify(&before, &after, &[&edit], &[]).map(|()| changed))

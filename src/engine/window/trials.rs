@@ -25,7 +25,7 @@ use crate::{
     },
     base::{
         sort::group_by_key,
-        source::{Source, Span},
+        source::{FileSpan, Source, Span},
     },
     input::document::Change,
 };
@@ -48,7 +48,7 @@ impl PossibleEdit {
     }
 
     fn to_edit(&self) -> Edit {
-        Edit::of(FileId(0), self.change.clone())
+        Edit::of(FileId(0), (self.source.clone(), self.change.clone()))
     }
 }
 
@@ -139,11 +139,11 @@ impl<'a> Batch<'a> {
             let mut added = 0;
             let mut removed = 0;
             for (index, edit) in indices.into_iter().zip(&file_edits) {
-                let start = edit.span.start + added - removed;
+                let start = edit.at.span.start + added - removed;
                 let length = encode_edit_text(edit, source).len();
                 batch.places.entry(name).or_default().push((index, start..start + length));
                 added += length;
-                removed += edit.span.end - edit.span.start;
+                removed += edit.at.span.end - edit.at.span.start;
             }
 
             let bytes = apply_edits(source, &file_edits).unwrap_or_else(|| source.bytes().to_vec());
@@ -204,7 +204,7 @@ impl<'a> Batch<'a> {
     fn edits_used_by(&self, client: &Participant) -> Vec<usize> {
         let mut used = Vec::new();
         for entry in client.configured.entries() {
-            let (source, span) = entry.client().locate(entry.value_span);
+            let FileSpan { source, span } = entry.value_location();
             let places = self.places.get(source.name()).into_iter().flatten();
             let overlapping = places.filter(|(_, place)| place.start < span.end && span.start < place.end);
             used.extend(overlapping.map(|(index, _)| *index));

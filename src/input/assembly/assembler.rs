@@ -7,9 +7,9 @@ use std::{
 
 use super::files::Files;
 use crate::{
-    base::source::Source,
+    base::source::{FileSpan, Source},
     input::{
-        client::{FileSpan, LayeredClient, ParsedFile},
+        client::{LayeredClient, ParsedFile},
         document::Gap,
     },
 };

@@ -3,9 +3,11 @@
 use std::{path::PathBuf, sync::Arc};
 
 use crate::{
-    base::source::{Source, Span},
-    input::client::{Editable, FileSpan, LayerOrigin, LayerSetting, LayeredClient, SettingLocation},
-    input::document::{Document, Draft, Grammar, ParsedEntry, Syntax},
+    base::source::{FileSpan, Source, Span},
+    input::{
+        client::{Editable, LayerOrigin, LayerSetting, LayeredClient, SettingLocation},
+        document::{Document, Draft, Grammar, ParsedEntry, Syntax},
+    },
 };
 
 /// A Spring Cloud Config server whose files are in the project.

@@ -17,14 +17,11 @@ use super::{
 };
 use crate::{
     base::{
-        source::{Source, normalize_path, slash_path},
+        source::{FileSpan, Source, normalize_path, slash_path},
         version::Version,
         vfs::{DirEntry, FileSystem},
     },
-    input::{
-        client::{FileSpan, ParsedFile},
-        document::DeclaredReleases,
-    },
+    input::{client::ParsedFile, document::DeclaredReleases},
     kafka::Role,
 };
 

@@ -1,20 +1,16 @@
 //! Creates a plain client, and gives the facts about any client other than its entries.
 
-use std::{
-    borrow::Cow,
-    sync::{Arc, LazyLock, OnceLock},
-};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use super::{
     declared::{DeclaredClient, describe_declared_environments},
-    source_map::SourceMap,
     stack::LayeredClient,
     types::{Bases, Client, Flattened, Settings},
 };
 use crate::{
     base::{
         sort::sorted_unique,
-        source::{Source, Span, escaped},
+        source::{Source, escaped},
         version::{Family, VersionSet},
     },
     input::document::{
@@ -34,15 +30,7 @@ impl From<Document> for Client {
 
 impl Client {
     pub(super) fn new(settings: Settings, gaps: Vec<Gap>) -> Self {
-        Self {
-            settings,
-            metadata: None,
-            gaps,
-            source_map: None,
-            worker: None,
-            bases: None,
-            identity: OnceLock::new(),
-        }
+        Self { settings, metadata: None, gaps, worker: None, bases: None, identity: OnceLock::new() }
     }
 
     /// Turns the client into a part of its file, with the specified metadata.
@@ -109,33 +97,13 @@ impl Client {
         }
     }
 
-    /// Returns the file that contains a span of this client, and the span within that file.
-    pub fn locate(&self, span: Span) -> (&Source, Span) {
-        self.source_map.as_ref().map_or((self.source(), span), |map| map.local_span(span))
-    }
-
-    /// Returns the text at a span, from whichever file contains it.
-    pub(crate) fn text(&self, span: Span) -> Cow<'_, str> {
-        let (source, span) = self.locate(span);
-        source.text(span)
-    }
-
-    /// Formats a location for messages: `line 3` in the client's file, or `path:3` in another.
-    pub(crate) fn describe(&self, span: Span) -> String {
-        let (source, span) = self.locate(span);
-        self.describe_line(source, source.line_at(span.start))
-    }
-
+    /// Formats a place for messages: `line 3` in the client's file, or `path:3` in another.
     pub(crate) fn describe_line(&self, source: &Source, line: usize) -> String {
         if source.name() == self.source().name() {
             format!("line {line}")
         } else {
             format!("{}:{line}", escaped(source.name()))
         }
-    }
-
-    pub(crate) fn source_map(&self) -> Option<&SourceMap> {
-        self.source_map.as_deref()
     }
 
     /// Returns the records of the client's unchecked settings, in file order and without duplicates.

@@ -1,7 +1,10 @@
 //! Facts outside a client's Kafka settings that limit its guarantees.
 
-use super::{correction::Correction, file_span::FileSpan};
-use crate::{base::version::VersionSet, kafka::DeliveryGuarantee};
+use super::correction::Correction;
+use crate::{
+    base::{source::FileSpan, version::VersionSet},
+    kafka::DeliveryGuarantee,
+};
 
 /// A framework property, an annotation or other code that takes a guarantee away, or may do so.
 ///

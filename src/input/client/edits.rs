@@ -4,22 +4,15 @@ use std::sync::Arc;
 
 use super::{
     entry::ClientEntry,
-    insertion::{Insertion, PrefixedInsertion},
+    insertion::{FileChange, Insertion, PrefixedInsertion},
     types::{Client, Settings},
 };
 use crate::{
-    base::source::{Source, Span},
+    base::source::Span,
     input::document::{Change, Entry, NewEntry},
 };
 
 impl Client {
-    pub(super) fn to_global_change(&self, source: &Source, change: Change) -> Option<Change> {
-        let Some(flattened_map) = self.source_map().filter(|_| self.layered().is_some()) else {
-            return Some(change);
-        };
-        Some(Change { span: flattened_map.global_span(source, change.span)?, ..change })
-    }
-
     /// Returns the name under which the client's file must set a Kafka key.
     #[must_use]
     pub fn name_of(&self, key: &str) -> String {
@@ -34,12 +27,11 @@ impl Client {
 
     /// Returns the edit that inserts an entry, after the specified one if possible.
     #[must_use]
-    pub fn with_entry(&self, after: Option<ClientEntry<'_>>, new: NewEntry<'_>) -> Option<Change> {
-        let (source, change) = self.insert(after.map(|entry| entry.written()), new)?;
-        self.to_global_change(&source, change)
+    pub fn with_entry(&self, after: Option<ClientEntry<'_>>, new: NewEntry<'_>) -> Option<FileChange> {
+        self.insert(after.map(|entry| entry.written()), new)
     }
 
-    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<FileChange> {
         match &self.settings {
             Settings::Plain(document) => Some((document.source().clone(), document.with_entry(after, new)?)),
             // The new key could replace a value that cannot be seen.
@@ -56,12 +48,6 @@ impl Client {
         }
     }
 
-    /// Returns the spans that reuse the text at `span`, such as the aliases of a YAML anchor.
-    #[must_use]
-    pub fn uses(&self, span: Span) -> Vec<Span> {
-        self.document().uses(span)
-    }
-
     /// Returns the escape sequence for a character that the encoding of the client's file cannot represent.
     #[must_use]
     pub fn escaped(&self, character: char) -> Option<String> {
@@ -72,16 +58,16 @@ impl Client {
 impl ClientEntry<'_> {
     /// Returns the edit that replaces the value, or `None` if that cannot be done reliably.
     #[must_use]
-    pub fn with_value(&self, value: &str) -> Option<Change> {
+    pub fn with_value(&self, value: &str) -> Option<FileChange> {
         if self.setting_location().is_some_and(|at| !at.editable.value) {
             return None;
         }
-        self.client().to_global_change(self.source(), self.written().with_value(value)?)
+        Some((self.source().clone(), self.written().with_value(value)?))
     }
 
     /// Returns the edit that replaces the key, and keeps any prefix that the file gives it.
     #[must_use]
-    pub fn with_key(&self, key: &str) -> Option<Change> {
+    pub fn with_key(&self, key: &str) -> Option<FileChange> {
         if self.setting_location().is_some_and(|at| !at.editable.key) {
             return None;
         }
@@ -94,16 +80,16 @@ impl ClientEntry<'_> {
                 written.key_span.start + self.source().borrowed_text(written.key_span)?.rfind(self.key)?;
             Change { span: Span::new(start, start + self.key.len()), text: key.into() }
         };
-        self.client().to_global_change(self.source(), change)
+        Some((self.source().clone(), change))
     }
 
     /// Returns the edit that removes the entry, unless an overridden value would come back.
     #[must_use]
-    pub fn removal_edit(&self) -> Option<Change> {
+    pub fn removal_edit(&self) -> Option<FileChange> {
         if self.setting_location().is_some_and(|at| !at.editable.removal || at.overridden.is_some()) {
             return None;
         }
-        self.client().to_global_change(self.source(), self.written().removal_edit()?)
+        Some((self.source().clone(), self.written().removal_edit()?))
     }
 }
 
@@ -118,7 +104,7 @@ impl Insertion for InsertionThroughClient {
         self.client.name_of(&format!("{}{key}", self.prefix))
     }
 
-    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<FileChange> {
         // Stacked files get a new key at the end of the last one, so that it overrides all of their lines.
         let after = if self.client.is_whole_file() { None } else { after };
         let key = format!("{}{}", self.prefix, new.key);

@@ -1,16 +1,15 @@
 //! The entries of a client, and how to find them by key or position.
 
-use std::{fmt, ops::Range};
+use std::{borrow::Cow, fmt, ops::Range};
 
 use super::{
-    file_span::FileSpan,
     layer::ClientLayer,
     setting::{Editable, LayerOrigin, LayerSetting, LayerValue, SettingLocation},
-    types::{Bases, Client, Flattened, Settings},
+    types::{Bases, Client, Flattened, Settings, position_of},
 };
 use crate::{
-    base::source::{Source, Span},
-    input::document::{Comment, Entry, KeyIndex, Separator, UNKNOWN},
+    base::source::{FileSpan, Source, Span},
+    input::document::{Comment, Entry, Gap, KeyIndex, Separator, UNKNOWN},
 };
 
 /// A key and a value that a client receives, with the place that sets them.
@@ -25,10 +24,8 @@ pub struct ClientEntry<'a> {
     pub key: &'a str,
     /// Private, so that no caller reads the marker of an unknown value as text by accident.
     value: &'a str,
-    /// The span of the key, or of its last segment if it is nested.
-    pub key_span: Span,
-    /// The span of the value. If there is no value, an empty span at the end of the entry.
-    pub value_span: Span,
+    key_span: Span,
+    value_span: Span,
     /// The separator between the key and the value.
     pub separator: Separator,
     /// The 1-based line on which the key starts.
@@ -135,25 +132,41 @@ impl Client {
         }
     }
 
-    /// Returns the entry that contains `offset` or ends at it.
+    /// Returns the entry that contains the start of `at`, or ends there.
     #[must_use]
-    pub fn entry_at(&self, offset: usize) -> Option<ClientEntry<'_>> {
-        match &self.settings {
-            Settings::Plain(document) => document.entry_at(offset).map(|entry| self.plain_entry(entry)),
+    pub fn entry_at(&self, at: &FileSpan) -> Option<ClientEntry<'_>> {
+        let entry = match &self.settings {
+            Settings::Plain(document) => self.plain_entry(document.entry_at(at.span.start)?),
             Settings::Layered(flattened) => {
-                let next = flattened.winners.partition_point(|winner| winner.key_span.start <= offset);
-                next.checked_sub(1).map(|index| self.entry(index)).filter(|entry| offset <= entry.span().end)
+                let start = self.position(at);
+                let next =
+                    flattened.winners.partition_point(|winner| (winner.file, winner.key_span.start) <= start);
+                self.entry(next.checked_sub(1)?)
             }
-        }
+        };
+        (at.is_in(entry.source()) && at.span.start <= entry.span().end).then_some(entry)
     }
 
-    /// Returns the span of the first malformed escape. It makes `Properties.load` throw
+    /// Returns a key that sorts places like the client's entries: by file, and then by offset.
+    pub(crate) fn position(&self, at: &FileSpan) -> (usize, usize) {
+        let sources = self
+            .flattened()
+            .map_or_else(|| std::slice::from_ref(self.source()), |flattened| &flattened.sources);
+        (position_of(&at.source, sources), at.span.start)
+    }
+
+    /// Returns the place in the client's own file that creates it, if it has one.
+    pub(crate) fn site(&self) -> Option<FileSpan> {
+        Some(self.source().at(self.layered()?.site?))
+    }
+
+    /// Returns the place of the first malformed escape. It makes `Properties.load` throw
     /// IllegalArgumentException, so no setting reaches the client.
     #[must_use]
-    pub fn malformed(&self) -> Option<Span> {
+    pub fn malformed(&self) -> Option<FileSpan> {
         match &self.settings {
-            Settings::Plain(document) => document.malformed(),
-            Settings::Layered(flattened) => flattened.malformed,
+            Settings::Plain(document) => Some(document.source().at(document.malformed()?)),
+            Settings::Layered(flattened) => flattened.malformed.clone(),
         }
     }
 
@@ -193,8 +206,46 @@ impl<'a> ClientEntry<'a> {
 
     /// Returns the span from the start of the key to the end of the value.
     #[must_use]
-    pub fn span(&self) -> Span {
+    fn span(&self) -> Span {
         self.key_span.cover(self.value_span)
+    }
+
+    /// Returns the place from the start of the key to the end of the value.
+    #[must_use]
+    pub fn location(&self) -> FileSpan {
+        self.source().at(self.span())
+    }
+
+    /// Returns the place of the key, or of its last segment if it is nested.
+    #[must_use]
+    pub fn key_location(&self) -> FileSpan {
+        self.source().at(self.key_span)
+    }
+
+    /// Returns the place of the value. If there is no value, that is an empty span at the end of the entry.
+    #[must_use]
+    pub fn value_location(&self) -> FileSpan {
+        self.source().at(self.value_span)
+    }
+
+    /// Whether the entry has text in a file. A setting that code only implies has none.
+    pub(crate) fn has_text(&self) -> bool {
+        !self.span().is_empty()
+    }
+
+    /// Whether the entry is in the file that its client is listed under.
+    pub(crate) fn is_in_own_file(&self) -> bool {
+        self.client.flattened().is_none_or(|flattened| flattened.winners[self.index].file == 0)
+    }
+
+    /// Returns the span of the entry, if it is in the file that its client is listed under.
+    pub(crate) fn span_in_own_file(&self) -> Option<Span> {
+        self.is_in_own_file().then(|| self.span())
+    }
+
+    /// Returns the value as its file spells it, with its quotes, escapes and placeholders.
+    pub(crate) fn raw_value(&self) -> Cow<'a, str> {
+        self.source().text(self.value_span)
     }
 
     /// Returns the client that receives the entry.
@@ -219,11 +270,12 @@ impl<'a> ClientEntry<'a> {
     }
 
     /// Returns the file that contains the entry, to which [`Self::line`] refers.
-    pub(crate) fn source(&self) -> &'a Source {
+    #[must_use]
+    pub fn source(&self) -> &'a Source {
         self.setting_location().map_or_else(|| self.client.source(), SettingLocation::source)
     }
 
-    /// Formats the entry's location for messages, like [`Client::describe`].
+    /// Formats the entry's location for messages, like [`Client::describe_line`].
     pub(crate) fn describe(&self) -> String {
         self.client.describe_line(self.source(), self.line)
     }
@@ -239,34 +291,34 @@ impl<'a> ClientEntry<'a> {
         if self.setting().is_some() { &[] } else { self.written().parents() }
     }
 
-    /// Maps a byte range of the value to its span. That is the whole value, if the file has another text.
+    /// Maps a byte range of the value to its place. That is the whole value, if the file has another text.
     #[must_use]
-    pub fn value_part(&self, part: Range<usize>) -> Span {
+    pub fn value_part(&self, part: Range<usize>) -> FileSpan {
         let written = self.written();
-        let Some(setting) = self.setting() else { return written.value_part(part) };
+        let Some(setting) = self.setting() else { return self.source().at(written.value_part(part)) };
         let is_unchanged = matches!(&setting.value, LayerValue::Known(text) if text == written.marked_value())
             && self.setting_location().is_some_and(|at| at.value_span == written.value_span);
         let in_file = is_unchanged.then(|| written.value_part(part.clone()));
         self.part_of(self.value, self.value_span, part, in_file)
     }
 
-    /// Maps a byte range of the key to its span, like [`Self::value_part`].
+    /// Maps a byte range of the key to its place, like [`Self::value_part`].
     #[must_use]
-    pub fn key_part(&self, part: Range<usize>) -> Span {
+    pub fn key_part(&self, part: Range<usize>) -> FileSpan {
         let written = self.written();
         if self.setting().is_none() {
-            return written.key_part(part);
+            return self.source().at(written.key_part(part));
         }
         let in_file = (written.key == self.key).then(|| written.key_part(part.clone()));
         self.part_of(self.key, self.key_span, part, in_file)
     }
 
     /// Maps a range of the `text` at `span`. `in_file` is what the file's grammar says, if it decoded the same text.
-    fn part_of(&self, text: &str, span: Span, part: Range<usize>, in_file: Option<Span>) -> Span {
-        if self.client.source().bytes().get(span.start..span.end) == Some(text.as_bytes()) {
-            return span.part(part);
-        }
-        in_file.and_then(|part| self.client.source_map()?.global_span(self.source(), part)).unwrap_or(span)
+    fn part_of(&self, text: &str, span: Span, part: Range<usize>, in_file: Option<Span>) -> FileSpan {
+        let source = self.source();
+        let is_verbatim =
+            self.is_in_own_file() && source.bytes().get(span.start..span.end) == Some(text.as_bytes());
+        source.at(if is_verbatim { span.part(part) } else { in_file.unwrap_or(span) })
     }
 
     /// Creates a setting for another client from the same place. Fixes may change the key and the value if the entry
@@ -287,19 +339,21 @@ impl<'a> ClientEntry<'a> {
 
 impl From<ClientEntry<'_>> for FileSpan {
     fn from(entry: ClientEntry<'_>) -> Self {
-        let (source, span) = entry.client.locate(entry.span());
-        Self { source: source.clone(), span }
+        entry.location()
+    }
+}
+
+impl Gap {
+    /// Places the gap at the key of `entry`.
+    pub(crate) fn at_key(self, entry: ClientEntry<'_>) -> Self {
+        let other_file = (!entry.is_in_own_file()).then(|| entry.source().name().to_owned());
+        Self { other_file, ..self.at(entry.key_span) }
     }
 }
 
 impl Bases {
     pub(crate) fn client(&self) -> &Client {
         &self.stacked.parts[0]
-    }
-
-    /// Whether an entry of the stacked client is a line of a base.
-    pub(crate) fn is_inherited(&self, entry: ClientEntry<'_>) -> bool {
-        entry.source().name() != self.stacked.source().name()
     }
 }
 

@@ -3,12 +3,15 @@
 use std::{path::PathBuf, sync::Arc};
 
 use super::{
-    call::ConstructionCall, file_span::FileSpan, framework_commits::FrameworkCommits,
-    late_commit::LateCommit, listeners::Listener, offset_link::OffsetLink, profiles::Profiles,
-    sink::ExactlyOnceSink, workload::Workload,
+    call::ConstructionCall, framework_commits::FrameworkCommits, late_commit::LateCommit,
+    listeners::Listener, offset_link::OffsetLink, profiles::Profiles, sink::ExactlyOnceSink,
+    workload::Workload,
 };
 use crate::{
-    base::{source::Source, version::Version},
+    base::{
+        source::{FileSpan, Source},
+        version::Version,
+    },
     input::document::ContainerId,
 };
 

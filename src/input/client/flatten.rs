@@ -1,17 +1,19 @@
 //! Flattens a client's layers into the settings that take effect.
 
 use std::{
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     sync::{Arc, OnceLock},
 };
 
 use super::{
     setting::{Explicit, LayerOrigin, LayerSetting, SettingLocation},
-    source_map::SourceMap,
     stack::LayeredClient,
-    types::{Client, Flattened, ParsedFile, ProblemCache, Settings, Winner},
+    types::{Client, Flattened, ParsedFile, ProblemCache, Settings, Winner, position_of},
 };
-use crate::{base::version::VersionSet, input::document::FrameworkSetting};
+use crate::{
+    base::{source::Source, version::VersionSet},
+    input::document::FrameworkSetting,
+};
 
 /// Adds one part for each client to the file that they are listed under.
 pub(crate) fn attach(file: impl Into<ParsedFile>, clients: Vec<LayeredClient>) -> ParsedFile {
@@ -20,32 +22,31 @@ pub(crate) fn attach(file: impl Into<ParsedFile>, clients: Vec<LayeredClient>) -
         return file;
     }
 
-    let map = source_map(&file.whole, &clients);
+    let sources = list_sources(&file.whole, &clients);
     let problems = Arc::default();
-    file.parts.extend(clients.into_iter().map(|client| flatten(client, &file.whole, &map, &problems)));
-    file.whole.source_map = Some(map);
+    file.parts.extend(clients.into_iter().map(|client| flatten(client, &file.whole, &sources, &problems)));
+    file.sources = sources;
     file.part_entries.take();
     file
 }
 
 /// Flattens a client that was made from `owner`, without listing it under a file.
 pub(crate) fn flatten_alone(owner: &Client, client: LayeredClient) -> Client {
-    let map = source_map(owner, std::slice::from_ref(&client));
-    flatten(client, owner, &map, &Arc::default())
+    let sources = list_sources(owner, std::slice::from_ref(&client));
+    flatten(client, owner, &sources, &Arc::default())
 }
 
-fn source_map(owner: &Client, clients: &[LayeredClient]) -> Arc<SourceMap> {
-    let mut map = SourceMap::new(owner.source().clone());
-    for source in clients.iter().flat_map(LayeredClient::sources) {
-        map.add(source);
-    }
-    Arc::new(map)
+/// Lists the file of `owner`, and then each other file of the clients once.
+fn list_sources(owner: &Client, clients: &[LayeredClient]) -> Arc<[Source]> {
+    let mut seen = HashSet::new();
+    let sources = [owner.source()].into_iter().chain(clients.iter().flat_map(LayeredClient::sources));
+    sources.filter(|source| seen.insert(source.name())).cloned().collect()
 }
 
 fn flatten(
     layered: LayeredClient,
     owner: &Client,
-    map: &Arc<SourceMap>,
+    sources: &Arc<[Source]>,
     problems: &Arc<ProblemCache>,
 ) -> Client {
     // Settings from files become entries, and those from a framework go in the metadata.
@@ -60,7 +61,7 @@ fn flatten(
 
         match &setting.origin {
             LayerOrigin::File(location) => {
-                from_files.push((winner(position, value, location, map), location, releases));
+                from_files.push((winner(position, value, location, sources), location, releases));
             }
             LayerOrigin::Framework(reason) => {
                 metadata.given.push(FrameworkSetting::new(
@@ -74,13 +75,13 @@ fn flatten(
     }
 
     // Entries are ordered by position.
-    from_files.sort_by_key(|(winner, ..)| (winner.key_span, winner.value_span, winner.position));
+    from_files.sort_by_key(|(winner, ..)| (winner.file, winner.key_span, winner.value_span, winner.position));
     let limited =
         from_files.iter().enumerate().filter_map(|(index, (.., releases))| Some((index, (*releases)?)));
     metadata.partly.extend(limited);
     let malformed = from_files.iter().find(|(winner, ..)| winner.is_malformed).map(|(_, at, _)| {
         let span = at.document.malformed().unwrap_or(at.entry().value_span);
-        map.global_span(at.source(), span).unwrap_or(span)
+        at.source().at(span)
     });
 
     let gaps = layered.gaps.clone();
@@ -89,12 +90,12 @@ fn flatten(
         layered,
         malformed,
         owner: owner.clone(),
+        sources: Arc::clone(sources),
         problems: Arc::clone(problems),
         by_key: OnceLock::new(),
         by_raw_key: OnceLock::new(),
     };
-    let client = Client::new(Settings::Layered(Arc::new(flattened)), gaps).with_metadata(metadata);
-    Client { source_map: Some(Arc::clone(map)), ..client }
+    Client::new(Settings::Layered(Arc::new(flattened)), gaps).with_metadata(metadata)
 }
 
 /// A setting that takes effect because no later one overrides it. If `releases` is set, it does so only on
@@ -146,9 +147,9 @@ fn is_duplicate_of(later: &LayerSetting, earlier: &LayerSetting) -> bool {
     })
 }
 
-fn winner(position: (usize, usize), value: String, location: &SettingLocation, map: &SourceMap) -> Winner {
+fn winner(position: (usize, usize), value: String, location: &SettingLocation, sources: &[Source]) -> Winner {
     let entry = location.entry();
-    let global = |span| map.global_span(location.source(), span).unwrap_or(span);
+
     let is_extended = location.value_span != entry.value_span;
     let last_line = if is_extended {
         location.source().line_at(location.value_span.end).max(entry.line)
@@ -159,8 +160,9 @@ fn winner(position: (usize, usize), value: String, location: &SettingLocation, m
     Winner {
         position,
         marked_value: value.into(),
-        key_span: global(entry.key_span),
-        value_span: global(location.value_span),
+        file: position_of(location.source(), sources),
+        key_span: entry.key_span,
+        value_span: location.value_span,
         separator: entry.separator,
         line: entry.line,
         last_line,

@@ -5,6 +5,9 @@ use crate::{
     input::document::{Change, Document, Entry, NewEntry},
 };
 
+/// A change, with the file that it applies to.
+pub type FileChange = (Source, Change);
+
 /// Adds keys to a client's own file.
 pub(crate) trait Insertion: Send + Sync {
     /// Returns the name under which the file must set a Kafka key.
@@ -13,7 +16,7 @@ pub(crate) trait Insertion: Send + Sync {
     /// Returns the edit that adds a setting, or `None` if that cannot be done safely.
     ///
     /// `after` is the entry that the finding is about, in the parsed file that holds it.
-    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)>;
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<FileChange>;
 }
 
 /// Adds keys under a prefix, using the grammar of a document.
@@ -27,7 +30,7 @@ impl Insertion for PrefixedInsertion {
         self.document.name_of(&format!("{}{key}", self.prefix))
     }
 
-    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<FileChange> {
         let after = after.filter(|entry| entry.document().id() == self.document.id());
         let key = format!("{}{}", self.prefix, new.key);
         let change = self.document.with_entry(after, NewEntry { key: &key, ..new })?;

@@ -1,6 +1,6 @@
 //! Code that commits offsets itself.
 
-use super::file_span::FileSpan;
+use crate::base::source::FileSpan;
 
 /// A commit in the code that auto-commit would overtake.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! The settings that a client gets from one place.
 
-use super::{file_span::FileSpan, setting::LayerSetting, unread_source::UnreadSource};
-use crate::input::document::Document;
+use super::{setting::LayerSetting, unread_source::UnreadSource};
+use crate::{base::source::FileSpan, input::document::Document};
 
 /// The settings from one source: a file, a profile, an environment, a block of code or a framework.
 ///

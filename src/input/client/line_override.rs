@@ -1,7 +1,10 @@
 //! A line of the project that no reader applies to a client, but that may change it.
 
-use super::{caveat::Caveat, file_span::FileSpan};
-use crate::{base::source::Span, kafka::DeliveryGuarantee};
+use super::caveat::Caveat;
+use crate::{
+    base::source::{FileSpan, Span},
+    kafka::DeliveryGuarantee,
+};
 
 /// A line such as a variable in a job file. The answers that it can change are unknown.
 #[derive(Clone, Debug)]

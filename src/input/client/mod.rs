@@ -14,7 +14,6 @@ mod edits;
 mod entry;
 mod evidence;
 mod facts;
-mod file_span;
 mod flatten;
 mod framework_commits;
 mod host;
@@ -31,7 +30,6 @@ mod problem;
 mod profiles;
 mod setting;
 mod sink;
-mod source_map;
 mod stack;
 mod syntax_problems;
 mod types;
@@ -49,10 +47,10 @@ pub(crate) use declared::{
 };
 pub use entry::ClientEntry;
 pub(crate) use evidence::{EvidenceLevel, Inference};
-pub(crate) use file_span::FileSpan;
 pub(crate) use flatten::{attach, flatten_alone};
 pub(crate) use framework_commits::FrameworkCommits;
 pub(crate) use host::Host;
+pub use insertion::FileChange;
 pub(crate) use insertion::{Insertion, PrefixedInsertion};
 pub(crate) use late_commit::LateCommit;
 pub(crate) use layer::ClientLayer;
@@ -67,7 +65,6 @@ pub(crate) use setting::{
     SettingLocation,
 };
 pub(crate) use sink::{ExactlyOnceSink, JobLimits, Period, TransactionalIdPrefix};
-pub(crate) use source_map::SourceMap;
 pub(crate) use stack::LayeredClient;
 pub(crate) use types::Bases;
 pub use types::{Client, ParsedFile};

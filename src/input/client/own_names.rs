@@ -1,9 +1,11 @@
 //! Kafka's keys in an application's own spelling, such as `orders.kafka.enable-idempotence`.
 
-use super::{insertion::Insertion, setting::LayerSetting};
+use super::{
+    insertion::{FileChange, Insertion},
+    setting::LayerSetting,
+};
 use crate::{
-    base::source::Source,
-    input::document::{Change, Entry, NewEntry},
+    input::document::{Entry, NewEntry},
     kafka::{ClientType, KeyId},
 };
 
@@ -53,7 +55,7 @@ impl Insertion for OwnNames {
         name
     }
 
-    fn insert(&self, _: Option<Entry<'_>>, _: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, _: Option<Entry<'_>>, _: NewEntry<'_>) -> Option<FileChange> {
         None
     }
 }

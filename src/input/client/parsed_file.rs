@@ -3,21 +3,20 @@
 use std::sync::{Arc, OnceLock};
 
 use super::{
-    source_map::SourceMap,
     stack::LayeredClient,
     types::{Bases, Client, ParsedFile, PartEntry},
 };
 use crate::{
     base::{
         sort::sorted_unique,
-        source::{Source, Span},
+        source::{FileSpan, Source},
     },
     input::document::{ClientMetadata, Document, Gap, Syntax},
 };
 
 impl From<Client> for ParsedFile {
     fn from(whole: Client) -> Self {
-        Self { whole, parts: Vec::new(), part_entries: OnceLock::new() }
+        Self { whole, parts: Vec::new(), sources: Arc::default(), part_entries: OnceLock::new() }
     }
 }
 
@@ -69,30 +68,26 @@ impl ParsedFile {
         self.parts.iter().chain([&self.whole]).filter_map(Client::non_java)
     }
 
-    /// Returns the file that contains a span of one of the clients, and the span within that file.
-    pub fn locate(&self, span: Span) -> (&Source, Span) {
-        self.whole.locate(span)
+    /// Returns the other files that contribute to the clients.
+    pub(crate) fn other_sources(&self) -> &[Source] {
+        self.sources.get(1..).unwrap_or_default()
     }
 
-    pub(crate) fn source_map(&self) -> Option<&SourceMap> {
-        self.whole.source_map()
-    }
-
-    /// Returns the application profile of the entry at `span`, if all clients that receive it have the same one.
+    /// Returns the application profile of the entry at `at`, if all clients that receive it have the same one.
     #[must_use]
-    pub fn profile(&self, span: Option<Span>) -> Option<&str> {
-        match span.and_then(|span| self.part_entry_at(span.start)) {
+    pub fn profile(&self, at: Option<&FileSpan>) -> Option<&str> {
+        match at.and_then(|at| self.part_entry_at(at)) {
             Some(indexed) if indexed.has_one_profile => self.parts[indexed.part].profile(),
             Some(_) => None,
             None => self.whole.profile(),
         }
     }
 
-    /// Returns the kind of source, such as `compose`, of the entry at `span`. Without a span, returns the kind that
+    /// Returns the kind of source, such as `compose`, of the entry at `at`. Without one, returns the kind that
     /// all clients in the file share.
     #[must_use]
-    pub fn source_kind(&self, span: Option<Span>) -> Option<&'static str> {
-        if let Some(part) = span.and_then(|span| self.part_at(span.start)) {
+    pub fn source_kind(&self, at: Option<&FileSpan>) -> Option<&'static str> {
+        if let Some(part) = at.and_then(|at| self.part_at(at)) {
             return part.source_kind();
         }
 
@@ -101,33 +96,36 @@ impl ParsedFile {
         kinds.all(|other| other == Some(first)).then_some(first)
     }
 
-    /// Returns the first part with an entry at `offset`.
-    pub(crate) fn part_at(&self, offset: usize) -> Option<&Client> {
-        self.part_entry_at(offset).map(|indexed| &self.parts[indexed.part])
+    /// Returns the first part with an entry at the start of `at`.
+    pub(crate) fn part_at(&self, at: &FileSpan) -> Option<&Client> {
+        self.part_entry_at(at).map(|indexed| &self.parts[indexed.part])
     }
 
-    /// Returns the part entry that contains `offset` or ends at it.
-    fn part_entry_at(&self, offset: usize) -> Option<&PartEntry> {
+    /// Returns the part entry that contains the start of `at`, or ends there.
+    fn part_entry_at(&self, at: &FileSpan) -> Option<&PartEntry> {
         let indexed = self.part_entries.get_or_init(|| self.index_part_entries());
-        let next = indexed.partition_point(|indexed| indexed.span.start <= offset);
-        indexed.get(next.checked_sub(1)?).filter(|indexed| offset <= indexed.span.end)
+        let start = (at.source.name(), at.span.start);
+        let next = indexed.partition_point(|entry| (entry.at.source.name(), entry.at.span.start) <= start);
+        indexed
+            .get(next.checked_sub(1)?)
+            .filter(|entry| entry.at.is_in(&at.source) && at.span.start <= entry.at.span.end)
     }
 
     fn index_part_entries(&self) -> Box<[PartEntry]> {
         let indexed = self.parts.iter().enumerate().flat_map(|(index, part)| {
             part.entries().map(move |entry| PartEntry {
-                span: entry.span(),
+                at: entry.location(),
                 part: index,
                 has_one_profile: true,
             })
         });
         let mut indexed: Vec<PartEntry> = indexed.collect();
-        indexed.sort_by_key(|indexed| indexed.span);
+        indexed.sort_by(|a, b| (a.at.source.name(), a.at.span).cmp(&(b.at.source.name(), b.at.span)));
 
         // An entry that several parts share is listed once, under the first of them.
         let profile = |indexed: &PartEntry| self.parts[indexed.part].profile();
         indexed.dedup_by(|next, first| {
-            let is_same = next.span == first.span;
+            let is_same = next.at == first.at;
             if is_same && profile(next) != profile(first) {
                 first.has_one_profile = false;
             }
@@ -160,7 +158,7 @@ impl ParsedFile {
 
     /// Returns a copy of the file with other parts.
     pub(crate) fn with_parts(&self, parts: Vec<Client>) -> Self {
-        Self { parts, ..self.whole.clone().into() }
+        Self { parts, sources: Arc::clone(&self.sources), ..self.whole.clone().into() }
     }
 
     /// Returns a copy in which the whole file has the specified metadata.

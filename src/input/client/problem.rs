@@ -1,8 +1,8 @@
 //! Problems that a reader finds while it builds a client.
 
-use super::{correction::Correction, file_span::FileSpan};
+use super::correction::Correction;
 use crate::base::{
-    source::{Source, Span},
+    source::{FileSpan, Source, Span},
     version::VersionSet,
 };
 

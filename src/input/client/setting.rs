@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use super::{file_span::FileSpan, problem::Problem};
+use super::problem::Problem;
 use crate::{
     base::{
-        source::{Source, Span},
+        source::{FileSpan, Source, Span},
         version::VersionSet,
     },
     input::document::{Because, Document, Entry, UNKNOWN},

@@ -1,6 +1,6 @@
 //! Describes a producer whose transactions are committed by a stream processor.
 
-use super::file_span::FileSpan;
+use crate::base::source::FileSpan;
 
 /// A sink that commits one Kafka transaction per checkpoint.
 pub(crate) struct ExactlyOnceSink {

@@ -6,19 +6,29 @@ use std::{
 };
 
 use super::{
+    insertion::FileChange,
     library::ClientLibrary,
     setting::SettingLocation,
-    types::{Client, Flattened, Settings},
+    types::{Client, Flattened, Settings, position_of},
 };
-use crate::input::document::{Change, Document, SyntaxKind, SyntaxProblem};
+use crate::{
+    base::source::Source,
+    input::document::{Document, SyntaxKind, SyntaxProblem},
+};
 
 impl Client {
-    /// Returns the syntax problems in order. `is_key` tests whether a name is a known client key, which distinguishes
+    /// Returns the syntax problems in order, each with its file. `is_key` tests whether a name is a known client key, which distinguishes
     /// a misplaced setting from a coincidence.
     #[must_use]
-    pub fn problems(&self, is_key: &dyn Fn(&str) -> bool) -> Vec<SyntaxProblem> {
+    pub fn problems(&self, is_key: &dyn Fn(&str) -> bool) -> Vec<(&Source, SyntaxProblem)> {
         let flattened = match &self.settings {
-            Settings::Plain(document) => return document.problems(is_key),
+            Settings::Plain(document) => {
+                return document
+                    .problems(is_key)
+                    .into_iter()
+                    .map(|problem| (document.source(), problem))
+                    .collect();
+            }
             Settings::Layered(flattened) => flattened,
         };
         // .NET allows comments and trailing commas in JSON.
@@ -31,44 +41,49 @@ impl Client {
         let mut problems = Vec::new();
         let whole = flattened.layered.layers.iter().filter_map(|layer| layer.document.as_ref());
         for document in whole.filter(&mut is_new) {
-            problems.extend(self.translate_problems(document, &document.problems(is_key)));
+            problems.extend(self.renumber_problems(document, &document.problems(is_key)));
         }
         for document in self.locations().map(|(_, at)| &at.document).chain([self.document()]).filter(is_new) {
-            problems.extend(self.translate_problems(document, &shared_problems(flattened, document)));
+            problems.extend(self.renumber_problems(document, &shared_problems(flattened, document)));
         }
 
-        problems.sort_by_key(|problem| problem.span);
-        problems.dedup();
+        problems.sort_by_key(|(source, problem)| (position_of(source, &flattened.sources), problem.span));
+        problems.dedup_by(|(source, problem), (earlier_source, earlier)| {
+            source.name() == earlier_source.name() && problem == earlier
+        });
         problems
     }
 
     /// Whether the client's file is invalid JSON or YAML, so that a strict parser rejects all of it.
     #[must_use]
     pub fn has_parse_error(&self) -> bool {
-        self.syntax().is_strict() && self.problems(&|_| false).iter().any(SyntaxProblem::is_parse_error)
+        self.syntax().is_strict()
+            && self.problems(&|_| false).iter().any(|(_, problem)| problem.is_parse_error())
     }
 
     /// Returns the edits that fix a syntax problem, or none if the intended text is uncertain.
     #[must_use]
-    pub fn fixes_for(&self, problem: &SyntaxProblem) -> Vec<Change> {
-        if let Settings::Plain(document) = &self.settings {
-            return document.fixes_for(problem);
-        }
-
-        let at = problem.entry.and_then(|entry| self.entry(entry).setting_location());
-        let Some(at) = at.filter(|at| at.editable.value) else { return Vec::new() };
-        let local =
-            SyntaxProblem { span: self.locate(problem.span).1, entry: Some(at.entry), ..problem.clone() };
-        let changes = at.document.fixes_for(&local).into_iter();
-        changes.filter_map(|change| self.to_global_change(at.source(), change)).collect()
+    pub fn fixes_for(&self, problem: &SyntaxProblem) -> Vec<FileChange> {
+        let (document, changes) = if self.layered().is_none() {
+            (self.document(), self.document().fixes_for(problem))
+        } else {
+            let at = problem.entry.and_then(|entry| self.entry(entry).setting_location());
+            let Some(at) = at.filter(|at| at.editable.value) else { return Vec::new() };
+            (&at.document, at.document.fixes_for(&SyntaxProblem { entry: Some(at.entry), ..problem.clone() }))
+        };
+        changes.into_iter().map(|change| (document.source().clone(), change)).collect()
     }
 
     fn locations(&self) -> impl Iterator<Item = (usize, &SettingLocation)> {
         self.entries().filter_map(|entry| Some((entry.index, entry.setting_location()?)))
     }
 
-    /// Translates a document's problems, and drops those in entries that the client does not receive.
-    fn translate_problems(&self, document: &Document, problems: &[SyntaxProblem]) -> Vec<SyntaxProblem> {
+    /// Gives a document's problems the client's entry indices, and drops those in entries that it does not receive.
+    fn renumber_problems<'a>(
+        &self,
+        document: &'a Document,
+        problems: &[SyntaxProblem],
+    ) -> Vec<(&'a Source, SyntaxProblem)> {
         if problems.is_empty() {
             return Vec::new();
         }
@@ -76,9 +91,9 @@ impl Client {
         let in_document = self.locations().filter(|(_, at)| at.document.id() == document.id());
         let indices: HashMap<usize, usize> = in_document.map(|(index, at)| (at.entry, index)).collect();
 
-        let translate = |problem: &SyntaxProblem| {
+        let renumber = |problem: &SyntaxProblem| {
             let mut problem = problem.clone();
-            problem.span = self.source_map()?.global_span(document.source(), problem.span)?;
+
             if let Some(entry) = &mut problem.entry {
                 *entry = *indices.get(entry)?;
             }
@@ -91,9 +106,9 @@ impl Client {
                 }
                 _ => {}
             }
-            Some(problem)
+            Some((document.source(), problem))
         };
-        problems.iter().filter_map(translate).collect()
+        problems.iter().filter_map(renumber).collect()
     }
 }
 

@@ -6,9 +6,9 @@ use std::{
     sync::{Arc, Mutex, OnceLock},
 };
 
-use super::{setting::LayerSetting, source_map::SourceMap, stack::LayeredClient};
+use super::{setting::LayerSetting, stack::LayeredClient};
 use crate::{
-    base::source::{Source, Span},
+    base::source::{FileSpan, Source, Span},
     input::document::{
         ClientIdentity, ClientMetadata, Document, DocumentId, Gap, KeyIndex, Separator, SyntaxProblem,
     },
@@ -17,7 +17,7 @@ use crate::{
 /// A Kafka client, or a worker, connector or broker, with the entries that it receives.
 ///
 /// Rules and fixes read every input through this type. The entries are those of one document, or the winning
-/// settings of several layers. They are ordered by position, and the last one for a key takes effect. A clone shares
+/// settings of several layers. They are ordered by file and position, and the last one for a key takes effect. A clone shares
 /// them.
 #[derive(Clone)]
 pub struct Client {
@@ -25,8 +25,7 @@ pub struct Client {
     /// What the enclosing file says about the client. `None` if the client is a whole file that says nothing.
     pub(super) metadata: Option<Arc<ClientMetadata>>,
     pub(super) gaps: Vec<Gap>,
-    /// The mapping from spans to files, if entries come from several files.
-    pub(super) source_map: Option<Arc<SourceMap>>,
+
     /// The Connect worker that runs this connector, if it is known.
     pub(super) worker: Option<Arc<Client>>,
     /// The files that may be loaded first, if this is a fragment.
@@ -47,10 +46,12 @@ pub(super) enum Settings {
 pub(super) struct Flattened {
     pub(super) layered: LayeredClient,
     pub(super) winners: Box<[Winner]>,
-    /// The span of the first malformed escape among the winners.
-    pub(super) malformed: Option<Span>,
+    /// The place of the first malformed escape among the winners.
+    pub(super) malformed: Option<FileSpan>,
     /// The file that the client is listed under, or the client that it was split from.
     pub(super) owner: Client,
+    /// The files that the entries may come from, in the order of the entries. The first lists the client.
+    pub(super) sources: Arc<[Source]>,
     pub(super) problems: Arc<ProblemCache>,
     pub(super) by_key: OnceLock<KeyIndex>,
     pub(super) by_raw_key: OnceLock<KeyIndex>,
@@ -63,6 +64,8 @@ pub(super) type ProblemCache = Mutex<HashMap<DocumentId, Arc<[SyntaxProblem]>>>;
 pub(super) struct Winner {
     /// The index of the layer, and of the setting in it.
     pub(super) position: (usize, usize),
+    /// The index of its file in [`Flattened::sources`].
+    pub(super) file: usize,
     pub(super) marked_value: Box<str>,
     pub(super) key_span: Span,
     pub(super) value_span: Span,
@@ -81,6 +84,11 @@ impl Flattened {
     }
 }
 
+/// Returns the index of a file among `sources`, or their number if it is not one of them.
+pub(super) fn position_of(source: &Source, sources: &[Source]) -> usize {
+    sources.iter().position(|other| other.name() == source.name()).unwrap_or(sources.len())
+}
+
 /// A file, with the clients that are listed under it.
 ///
 /// Most properties files configure one client as a whole. Other files have a *part* for each client, such as a
@@ -89,15 +97,17 @@ impl Flattened {
 pub struct ParsedFile {
     pub(super) whole: Client,
     pub(super) parts: Vec<Client>,
-    /// The entries of all parts, in file order and without duplicates.
+    /// This file, and then the others that contribute to its parts. Empty if it has no layered part.
+    pub(super) sources: Arc<[Source]>,
+    /// The entries of all parts, sorted by place and without duplicates.
     pub(super) part_entries: OnceLock<Box<[PartEntry]>>,
 }
 
 /// An entry that belongs to one or more parts of a file.
 #[derive(Clone)]
 pub(super) struct PartEntry {
-    /// The span of the key and the value.
-    pub(super) span: Span,
+    /// The place of the key and the value.
+    pub(super) at: FileSpan,
     /// The index of the first part that contains the entry.
     pub(super) part: usize,
     /// Whether all parts that contain the entry have the same profile.

@@ -12,11 +12,10 @@ use super::{
     insertion::{Assignments, KeyAssignment, PropertyInsertion, VariableInsertion},
 };
 use crate::{
-    base::source::Source,
+    base::source::{FileSpan, Source},
     input::{
         client::{
-            ClientLayer, FileSpan, Host, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames,
-            UnreadSource,
+            ClientLayer, Host, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames, UnreadSource,
         },
         document::{ClientKind, Limit, Syntax},
     },

@@ -2,11 +2,13 @@
 
 use super::environment::PropertyDefinition;
 use crate::{
-    base::{source::Source, version::VersionSet},
+    base::{
+        source::{FileSpan, Source},
+        version::VersionSet,
+    },
     input::{
         client::{
-            Caveat, FileSpan, FrameworkCommits, Host, LayerOrigin, LayerSetting, LayerValue, OffsetLink,
-            Problem,
+            Caveat, FrameworkCommits, Host, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem,
         },
         document::{Because, ClientKind},
     },

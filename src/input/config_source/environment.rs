@@ -13,10 +13,12 @@ use super::{
     repository::ServedScope,
 };
 use crate::{
-    base::source::Source,
-    input::client::{FileSpan, LayerOrigin, LayerSetting, LayerValue, Problem, Provenance},
-    input::document::{Gap, Limit},
-    input::yaml::Shape,
+    base::source::{FileSpan, Source},
+    input::{
+        client::{LayerOrigin, LayerSetting, LayerValue, Problem, Provenance},
+        document::{Gap, Limit},
+        yaml::Shape,
+    },
     kafka::{KeyId, is_secret_key},
 };
 

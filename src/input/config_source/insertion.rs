@@ -3,10 +3,9 @@
 use std::{collections::HashMap, sync::Arc};
 
 use super::{file::join_path, names::variable_name, property::PropertySource};
-use crate::{
-    base::source::Source,
-    input::client::Insertion,
-    input::document::{Change, Entry, NewEntry},
+use crate::input::{
+    client::{FileChange, Insertion},
+    document::{Entry, NewEntry},
 };
 
 /// An assignment to a client key under one set of profiles.
@@ -76,7 +75,7 @@ impl Insertion for PropertyInsertion {
         join_path(&self.path(&self.map, key))
     }
 
-    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<FileChange> {
         let file = self.target.file.as_ref()?;
         if self.may_shadow_other_profile(new.key) {
             return None;
@@ -105,7 +104,7 @@ impl Insertion for VariableInsertion {
         variable_name(&format!("{}.{key}", self.map.join(".")))
     }
 
-    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<FileChange> {
         self.variables.as_ref()?.insert(after, NewEntry { key: &self.name(new.key), ..new })
     }
 }

@@ -10,9 +10,12 @@ use super::{
     names::{relaxed_name, variable_name},
 };
 use crate::{
-    input::client::{Editable, FileSpan, LayerSetting, Problem, SettingLocation},
-    input::document::Entry,
-    input::yaml::Shape,
+    base::source::FileSpan,
+    input::{
+        client::{Editable, LayerSetting, Problem, SettingLocation},
+        document::Entry,
+        yaml::Shape,
+    },
 };
 
 /// One property, before its placeholders are resolved.

@@ -7,9 +7,11 @@ use super::{
     node::{Content, Member, Node},
 };
 use crate::{
-    base::source::{Source, Span},
-    input::client::{FileSpan, Problem, UnreadSource},
-    input::document::{Syntax, UNKNOWN},
+    base::source::{FileSpan, Source, Span},
+    input::{
+        client::{Problem, UnreadSource},
+        document::{Syntax, UNKNOWN},
+    },
 };
 
 /// One definition of an environment variable.

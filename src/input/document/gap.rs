@@ -33,6 +33,8 @@ pub(crate) struct Gap {
     pub(crate) is_syntax_error: bool,
     /// Whether `--render` would read the settings.
     pub(crate) needs_rendering: bool,
+    /// The name of the file that `span` is in, if it is not the one that lists the client.
+    pub(crate) other_file: Option<String>,
 }
 
 impl Gap {
@@ -57,6 +59,7 @@ impl Gap {
             is_whole_template: false,
             is_syntax_error: false,
             needs_rendering: false,
+            other_file: None,
         }
     }
 

@@ -8,7 +8,7 @@ use super::{
     problem::SyntaxProblem,
     record::{CommentRecord, DecodedEntry, Lookups, Record, Separator},
 };
-use crate::base::source::{Source, Span};
+use crate::base::source::{FileSpan, Source, Span};
 
 /// The entries and comments of a file, or of one section of it, independent of the file's syntax.
 ///
@@ -459,6 +459,12 @@ impl<'a> Entry<'a> {
             return span.part(part);
         }
         self.document.parsed.grammar.locate(&self.document.parsed.source, span, part)
+    }
+}
+
+impl From<Entry<'_>> for FileSpan {
+    fn from(entry: Entry<'_>) -> Self {
+        entry.source().at(entry.span())
     }
 }
 

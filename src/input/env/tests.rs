@@ -57,7 +57,7 @@ fn worker_variables_form_a_separate_part() {
     let [part] = document.parts() else { panic!() };
     let last = part.last("producer.acks").unwrap();
     assert_eq!((last.raw_key(), last.line), ("CONNECT_PRODUCER_ACKS", 5));
-    assert_eq!(last.with_value("all").unwrap().text, "all");
+    assert_eq!(last.with_value("all").unwrap().1.text, "all");
     assert!(last.with_value("a b").is_none() && last.with_key("acks").is_none());
     assert!(parse_env("CONNECT_TIMEOUT=1\n").parts().is_empty());
 }

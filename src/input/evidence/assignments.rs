@@ -10,11 +10,8 @@ use super::{
     scope::only_quotes_settings,
 };
 use crate::{
-    base::source::{Source, Span},
-    input::{
-        client::FileSpan,
-        layout::{is_module_file, is_source_code},
-    },
+    base::source::{FileSpan, Source, Span},
+    input::layout::{is_module_file, is_source_code},
 };
 
 /// The code that sets a variable or a property of its own process.

@@ -7,10 +7,12 @@ use super::{
     script::{SqlOption, SqlScript},
 };
 use crate::{
-    base::source::{Source, Span},
-    input::client::{FileSpan, Insertion},
-    input::document::{
-        Change, Comment, Document, Draft, Entry, Grammar, JoinedLines, NewEntry, ParsedEntry, Syntax,
+    base::source::{FileSpan, Source, Span},
+    input::{
+        client::{FileChange, Insertion},
+        document::{
+            Change, Comment, Document, Draft, Entry, Grammar, JoinedLines, NewEntry, ParsedEntry, Syntax,
+        },
     },
 };
 
@@ -83,7 +85,7 @@ impl Insertion for OptionInsertion {
         format!("{}{key}", self.prefix)
     }
 
-    fn insert(&self, _: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, _: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<FileChange> {
         let FileSpan { source, span } = self.last_option.as_ref()?;
         let before = source.bytes()[..span.start].rsplit(|byte| *byte == b'\n').next()?;
         let is_first_on_line = before.iter().all(|byte| b" \t".contains(byte));

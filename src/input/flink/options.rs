@@ -1,9 +1,12 @@
 //! The options of a Flink job that decide how long a sink's transaction stays open.
 
 use super::connector::RestartDefaults;
-use crate::input::{
-    client::{FileSpan, JobLimits, Period},
-    document::Entry,
+use crate::{
+    base::source::FileSpan,
+    input::{
+        client::{JobLimits, Period},
+        document::Entry,
+    },
 };
 
 /// A Flink option that controls checkpoints or restarts.

@@ -3,9 +3,9 @@
 use std::{collections::HashMap, sync::Arc};
 
 use crate::{
-    base::rule_id,
+    base::{rule_id, source::FileSpan},
     input::client::{
-        ExactlyOnceSink, FileSpan, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
+        ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
     },
 };
 

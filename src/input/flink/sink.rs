@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use crate::{
-    base::rule_id,
+    base::{rule_id, source::FileSpan},
     input::client::{
-        Caveat, CaveatEffect, Client, ClientLayer, ExactlyOnceSink, FileSpan, LayerSetting, LayerValue,
-        LayeredClient, Problem, TransactionalIdPrefix,
+        Caveat, CaveatEffect, Client, ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient,
+        Problem, TransactionalIdPrefix,
     },
     kafka::{DeliveryGuarantee, Role},
 };

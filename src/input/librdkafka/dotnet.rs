@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::section::{Section, role_in_name};
 use crate::{
-    base::{source::Source, version::Family},
+    base::version::Family,
     input::{
-        client::{ClientLayer, ClientLibrary, Insertion, LayerValue, LayeredClient},
-        document::{Change, Entry, NewEntry},
+        client::{ClientLayer, ClientLibrary, FileChange, Insertion, LayerValue, LayeredClient},
+        document::{Entry, NewEntry},
     },
     kafka::{self, KeyId, SASL_MECHANISMS, Type, Validator, family::property},
 };
@@ -110,7 +110,7 @@ impl Insertion for PropertyNames {
             .collect()
     }
 
-    fn insert(&self, _: Option<Entry<'_>>, _: NewEntry<'_>) -> Option<(Source, Change)> {
+    fn insert(&self, _: Option<Entry<'_>>, _: NewEntry<'_>) -> Option<FileChange> {
         None
     }
 }

@@ -15,7 +15,7 @@ pub(crate) fn is_config_name(file_name: &str) -> bool {
 pub(crate) fn client(client: &Client) -> LayeredClient {
     // kcat splits a line at its first `=` and does not trim the parts.
     let is_readable = |entry: &ClientEntry<'_>| {
-        client.source().bytes().get(entry.key_span.end) == Some(&b'=') && !entry.key.starts_with(';')
+        entry.source().bytes().get(entry.written().key_span.end) == Some(&b'=') && !entry.key.starts_with(';')
     };
     let (readable, malformed): (Vec<_>, Vec<_>) = client.entries().partition(is_readable);
     let layer =

@@ -38,7 +38,7 @@ impl<'a> Section<'a> {
     pub(crate) fn from_ini(client: &'a Client) -> Vec<Self> {
         let mut sections = vec![Self::new(client, "")];
         for entry in client.entries().filter(|entry| !entry.key.starts_with(';')) {
-            if let Some(name) = section_name(client.source(), entry.span()) {
+            if let Some(name) = section_name(entry.source(), entry.written().span()) {
                 sections.push(Self::new(client, name));
             } else if let Some(section) = sections.last_mut() {
                 section.entries.push((entry.key, entry));
@@ -58,12 +58,17 @@ impl<'a> Section<'a> {
     pub(crate) fn from_maps(file: &'a ParsedFile) -> Vec<Self> {
         let client = file.whole();
         let holder = file.source_kind(None);
-        let claimed: HashSet<Span> =
-            file.parts().iter().flat_map(Client::entries).map(|entry| entry.key_span).collect();
+        let claimed: HashSet<Span> = file
+            .parts()
+            .iter()
+            .flat_map(Client::entries)
+            .filter(ClientEntry::is_in_own_file)
+            .map(|entry| entry.written().key_span)
+            .collect();
         let mut sections: Vec<Self> = Vec::new();
         let mut open: HashMap<&str, (usize, HashSet<&str>)> = HashMap::new();
-        for entry in client.entries().filter(|entry| !claimed.contains(&entry.key_span)) {
-            let key = client.source().borrowed_text(entry.key_span).filter(|key| !key.is_empty());
+        for entry in client.entries().filter(|entry| !claimed.contains(&entry.written().key_span)) {
+            let key = entry.source().borrowed_text(entry.written().key_span).filter(|key| !key.is_empty());
             let Some((key, path)) = key.and_then(|key| Some((key, entry.key.strip_suffix(key)?))) else {
                 continue;
             };

@@ -16,11 +16,11 @@ use super::{
 use crate::{
     base::{
         sort::sorted_unique,
-        source::{Source, Span, file_name},
+        source::{FileSpan, Source, Span, file_name},
     },
     input::{
         assembly::{Assembler, Assembly, Files},
-        client::{Caveat, ClientLayer, FileSpan, Inference, LayerSetting, LayeredClient, UnreadSource},
+        client::{Caveat, ClientLayer, Inference, LayerSetting, LayeredClient, UnreadSource},
         config_source::is_yaml,
         container::NoNeighbours,
         document::{ClientKind, Gap, GapKind},

@@ -6,9 +6,8 @@ use super::edits::Touched;
 use crate::{
     base::{
         sort::sorted_unique,
-        source::{Source, Span},
+        source::{FileSpan, Source, Span},
     },
-    input::client::FileSpan,
     input::evidence::{guarantee_key, mentions},
 };
 

@@ -19,10 +19,12 @@ use super::{
 use crate::{
     base::{
         sort::sorted_unique,
-        source::{Source, Span},
+        source::{FileSpan, Source, Span},
     },
-    input::evidence::{has_client_settings, mentions},
-    input::{assembly::Files, client::FileSpan},
+    input::{
+        assembly::Files,
+        evidence::{has_client_settings, mentions},
+    },
 };
 
 const IMAGE_CHANGE: &str = "new image";

@@ -8,9 +8,8 @@ use std::{
 
 use super::kustomization::{FILE_NAMES, Kustomization, Purpose, Reference, manifests_in};
 use crate::{
-    base::source::{Source, file_name, normalize_path},
-    input::layout::directories,
-    input::{assembly::Files, client::FileSpan},
+    base::source::{FileSpan, Source, file_name, normalize_path},
+    input::{assembly::Files, layout::directories},
 };
 
 /// A directory with a kustomization file.

@@ -7,12 +7,11 @@ use std::{
 
 use crate::{
     base::{
-        source::{Source, file_name, slash_path},
+        source::{FileSpan, Source, file_name, slash_path},
         vfs::FileKind,
     },
     input::{
         assembly::{Files, IndexedTexts},
-        client::FileSpan,
         evidence::{
             Assignment, Evidence, SETTERS, SearchScope, find_assignments, is_documentation, is_searched,
             is_worth_searching, search, squash,

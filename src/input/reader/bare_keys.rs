@@ -121,7 +121,7 @@ fn gap_for_served_weak_key(file: &Client, path: &Path, loading: Loading<'_>, fil
 
     // A gap without a role concerns both producers and consumers.
     let role = weak.all(|(_, other)| other == role).then_some(role);
-    Some(Gap { role, ..gap_of_kind(GapKind::UNREAD_PREFIX).at(entry.key_span) })
+    Some(Gap { role, ..gap_of_kind(GapKind::UNREAD_PREFIX).at_key(entry) })
 }
 
 /// The applications that are seen to load a file.

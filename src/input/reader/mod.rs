@@ -43,8 +43,7 @@ pub fn read(source: Source) -> ParsedFile {
 
 /// Reads the new text of a file, together with the other files that its clients were assembled from.
 pub(crate) fn reread(old: &ParsedFile, source: Source) -> ParsedFile {
-    let neighbours = old.source_map().into_iter().flat_map(|map| map.sources().skip(1).cloned());
-    assemble_in_memory(source, &neighbours.collect::<Vec<_>>(), parse)
+    assemble_in_memory(source, old.other_sources(), parse)
 }
 
 /// Reads a file without running the assemblers.

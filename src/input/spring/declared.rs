@@ -3,7 +3,10 @@
 use std::{borrow::Cow, collections::BTreeMap};
 
 use super::conditions::BeanCondition;
-use crate::input::{client::FileSpan, config_source::Environment, document::ClientKind};
+use crate::{
+    base::source::FileSpan,
+    input::{config_source::Environment, document::ClientKind},
+};
 
 /// The clients that source code asks Spring for. The default stands for code that is not in view.
 #[derive(Clone, Default)]

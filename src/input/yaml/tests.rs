@@ -2,7 +2,7 @@ use super::read_standalone;
 use crate::{
     base::source::Source,
     input::{
-        client::{Client, ParsedFile},
+        client::{Client, FileChange, ParsedFile},
         container::NoNeighbours,
         document::{Change, NewEntry, Syntax, SyntaxKind},
     },
@@ -17,7 +17,7 @@ fn pairs(document: &Client) -> Vec<(&str, &str)> {
 }
 
 fn syntax_error(document: &Client) -> Option<(String, String)> {
-    document.problems(&|_| false).into_iter().find_map(|problem| match problem.kind {
+    document.problems(&|_| false).into_iter().find_map(|(_, problem)| match problem.kind {
         SyntaxKind::Broken { because } => {
             Some((document.source().position(problem.span.start).to_string(), because))
         }
@@ -60,9 +60,9 @@ fn embedded_properties_keep_their_positions() {
     let entry = consumer.entry(1);
     assert_eq!((entry.line, entry.last_line), (11, 12));
     let text = |span| document.source().text(span).into_owned();
-    assert_eq!(text(entry.span()), "client.id = b \\\n        c");
-    assert_eq!(text(entry.value_part(2..3)), "c");
-    let problem = &consumer.problems(&|_| true)[0];
+    assert_eq!(text(entry.location().span), "client.id = b \\\n        c");
+    assert_eq!(text(entry.value_part(2..3).span), "c");
+    let (_, problem) = &consumer.problems(&|_| true)[0];
     assert_eq!((problem.kind.clone(), text(problem.span)), (SyntaxKind::InlineComment, "   # five".into()));
 }
 
@@ -76,15 +76,18 @@ fn quoted_properties_are_located_across_escapes() {
     assert_eq!(pairs(client), [("acks", "5"), ("client.id", "\"b")]);
     let text = |span| document.source().text(span).into_owned();
     let [acks, id] = [0, 1].map(|index| client.entry(index));
-    assert_eq!((text(acks.span()), text(id.value_part(1..2))), ("\\u0061cks=5".into(), "b".into()));
+    assert_eq!(
+        (text(acks.location().span), text(id.value_part(1..2).span)),
+        ("\\u0061cks=5".into(), "b".into())
+    );
     assert_eq!(document.document().comments().map(|comment| text(comment.span)).collect::<Vec<_>>(), ["# é"]);
     assert!(acks.with_value("1").is_none() && client.with_entry(None, NewEntry::new("a", "b")).is_none());
 }
 
 /// Returns `text` with `changes` applied.
-fn apply_changes(text: &str, changes: Vec<Change>) -> String {
+fn apply_changes(text: &str, changes: Vec<FileChange>) -> String {
     let mut text = text.to_owned();
-    let mut changes = changes;
+    let mut changes: Vec<Change> = changes.into_iter().map(|(_, change)| change).collect();
     changes.sort_by_key(|change| std::cmp::Reverse(change.span));
     for change in changes {
         text.replace_range(change.span.start..change.span.end, &change.text);
@@ -96,7 +99,7 @@ fn apply_changes(text: &str, changes: Vec<Change>) -> String {
 fn edits_to_embedded_properties_are_indented() {
     let document = read_yaml(MAP);
     let [consumer, producer, _] = document.parts() else { panic!() };
-    let problem = &consumer.problems(&|_| true)[0];
+    let (_, problem) = &consumer.problems(&|_| true)[0];
     let fixed = apply_changes(MAP, consumer.fixes_for(problem));
     assert_eq!(
         fixed,
@@ -118,7 +121,10 @@ fn edits_to_embedded_properties_are_indented() {
     assert_eq!(value, MAP.replace("acks=1", "acks=all"));
     let comment = apply_changes(
         MAP,
-        vec![document.document().with_comment(document.document().entry_on(9), "x").unwrap()],
+        vec![(
+            document.source().clone(),
+            document.document().with_comment(document.document().entry_on(9), "x").unwrap(),
+        )],
     );
     assert_eq!(comment, MAP.replace("      group.id", "      # x\n      group.id"));
 }
@@ -145,7 +151,7 @@ fn strimzi_connector_maps_to_connect_settings() {
         pairs(part),
         [("connector.class", "C"), ("tasks.max", "2"), ("a", "true"), ("b", "it's"), ("c", "1000")]
     );
-    let kinds: Vec<_> = part.problems(&|_| false).into_iter().map(|problem| problem.kind).collect();
+    let kinds: Vec<_> = part.problems(&|_| false).into_iter().map(|(_, problem)| problem.kind).collect();
     assert_eq!(
         kinds,
         [SyntaxKind::Nested { key: "d".into(), what: "a map" }, SyntaxKind::Null { key: "e".into() }]
@@ -249,11 +255,12 @@ fn reads_properties_from_quoted_and_folded_scalars() {
         let [client] = document.parts() else { panic!("{text}") };
         assert_eq!(pairs(client), expected, "{text}");
         for entry in client.entries() {
-            let written = document.source().text(entry.key_span);
+            let written = document.source().text(entry.key_location().span);
             assert_eq!(written, entry.key, "{text}");
         }
         let is_key = |name: &str| name == "linger.ms";
-        let folded = client.problems(&is_key).into_iter().map(|problem| document.source().text(problem.span));
+        let folded =
+            client.problems(&is_key).into_iter().map(|(_, problem)| document.source().text(problem.span));
         let folded: Vec<_> = folded.collect();
         assert_eq!(folded, if expected == joined { &["linger.ms=5"][..] } else { &[] }, "{text}");
     }

@@ -224,8 +224,8 @@ fn syntax_error(client: &Client) -> Option<(usize, String)> {
         Syntax::Json | Syntax::Yaml => client.problems(&|_| false),
         _ => Vec::new(),
     };
-    problems.into_iter().find_map(|problem| match problem.kind {
-        SyntaxKind::Broken { because } => Some((client.source().line_at(problem.span.start), because)),
+    problems.into_iter().find_map(|(source, problem)| match problem.kind {
+        SyntaxKind::Broken { because } => Some((source.line_at(problem.span.start), because)),
         _ => None,
     })
 }

@@ -103,7 +103,7 @@ pub(crate) fn split_by_prefix(
         );
         Some(
             Gap::new(GapKind::of_format(Dialect::Prefixed.name()), Dialect::Prefixed.title(), reason)
-                .at(section.entries.first()?.key_span),
+                .at_key(*section.entries.first()?),
         )
     });
     let clients = read.iter().map(|section| section.client(file.whole(), keys, &read)).collect();
@@ -176,7 +176,7 @@ impl<'a> Section<'a> {
 
         if !prefix.is_empty() {
             client.name = Some(prefix.trim_end_matches('.').into());
-            client.site = self.entries.first().map(ClientEntry::span);
+            client.site = self.entries.first().and_then(ClientEntry::span_in_own_file);
             client.inference = Some(Inference::CustomPrefix);
             // Without a key of either role, only the prefix can name it.
             client.role = self

@@ -73,7 +73,7 @@ impl<'a> PrefixedKeys<'a> {
             .find(|entry| !is_read(*entry))?;
         let reason =
             format!("{} is under none of the prefixes of its [[properties]] block", entry.key.escape_debug());
-        Some(Gap::new(GapKind::UNREAD_PREFIX, "prefixed configuration", reason).at(entry.key_span))
+        Some(Gap::new(GapKind::UNREAD_PREFIX, "prefixed configuration", reason).at_key(entry))
     }
 
     fn has(&self, wanted: KeyId) -> bool {
@@ -127,7 +127,7 @@ impl<'a> PrefixedKeys<'a> {
         );
         Gap {
             role: Some(client.into()),
-            ..Gap::new(GapKind::UNREAD_PREFIX, "prefixed configuration", reason).at(self.keys[0].1.key_span)
+            ..Gap::new(GapKind::UNREAD_PREFIX, "prefixed configuration", reason).at_key(self.keys[0].1)
         }
     }
 }

@@ -20,7 +20,7 @@ const UNDECLARED: &str = "the files that may be loaded first are not declared in
 pub(super) fn inherited_settings(bases: &Bases, kind: Role, role: Role) -> Option<ClientSettings<'_>> {
     let stacked = bases.client();
     let view = classify_client_as(stacked, kind, "").views.into_iter().find(|view| view.role == role)?;
-    let seen = view.seen.into_iter().filter(|visible| bases.is_inherited(stacked.entry(visible.entry)));
+    let seen = view.seen.into_iter().filter(|visible| !stacked.entry(visible.entry).is_in_own_file());
 
     let mut settings = ClientSettings::new(&View { seen: seen.collect(), ..view }, stacked);
     for setting in &mut settings.explicit {

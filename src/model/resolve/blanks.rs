@@ -99,7 +99,7 @@ pub(crate) fn uses_default(entry: ClientEntry<'_>) -> bool {
     match entry.setting().and_then(|setting| setting.provenance.as_ref()) {
         // A container's variable may have had a default too.
         Some(provenance) if !provenance.referenced.is_empty() => provenance.uses_default,
-        _ => entry.client().text(entry.value_span).contains("${"),
+        _ => entry.raw_value().contains("${"),
     }
 }
 

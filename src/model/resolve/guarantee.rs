@@ -2,9 +2,9 @@
 
 use super::{client::ResolvedClient, startup::parse_failure};
 use crate::{
-    base::version::Family,
+    base::{source::FileSpan, version::Family},
     input::{
-        client::{ClientLayer, FileSpan, Override},
+        client::{ClientLayer, Override},
         document::Because,
     },
     kafka::{DeliveryGuarantee, KeyId, Value, family::property, key, rules_out_idempotence},

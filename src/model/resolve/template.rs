@@ -3,8 +3,9 @@
 use std::collections::HashMap;
 
 use crate::{
+    base::source::FileSpan,
     input::{
-        client::{self, Client, ClientEntry, FileSpan, LayeredClient},
+        client::{self, Client, ClientEntry, LayeredClient},
         document::{Document, Syntax},
     },
     kafka::DeliveryUse,
@@ -33,7 +34,7 @@ impl<'a> Template<'a> {
             !configured.is_part() && configured.layered().is_none() && configured.worker().is_none();
         // In `{% if a %}acks=1{% endif %}`, the setting is part of another entry's value.
         let has_inline_setting = configured.entries().filter(|entry| is_directive(entry.key)).any(|entry| {
-            let line = configured.text(entry.span());
+            let line = entry.source().text(entry.location().span);
             ["}", "%>"]
                 .iter()
                 .any(|end| line.split_once(end).is_some_and(|(_, rest)| rest.contains(char::is_alphabetic)))
@@ -54,7 +55,7 @@ impl<'a> Template<'a> {
     }
 
     fn is_conditional(&self, entry: ClientEntry<'_>) -> bool {
-        let is_before = |offset: &usize| *offset <= entry.key_span.start;
+        let is_before = |offset: &usize| *offset <= entry.written().key_span.start;
         self.boundaries.as_ref().is_none_or(|boundaries| boundaries.partition_point(is_before) % 2 == 1)
     }
 }

@@ -82,8 +82,8 @@ impl<'a> DisplayFinding<'a> {
             let message = secrets.file(finding.file).scrub(&other.message).into_owned();
             DisplayLocation {
                 path: source_path(report, source),
-                start: source.position(other.span.start),
-                end: source.position(other.span.end),
+                start: source.position(other.at.span.start),
+                end: source.position(other.at.span.end),
                 message: secrets.file(other.file).clean(&message).into_owned(),
             }
         };
@@ -96,8 +96,8 @@ impl<'a> DisplayFinding<'a> {
         Self {
             finding,
             path: source_path(report, file.source()),
-            start: finding.span.map(|span| file.source().position(span.start)),
-            end: finding.span.map(|span| file.source().position(span.end)),
+            start: finding.span().map(|span| file.source().position(span.start)),
+            end: finding.span().map(|span| file.source().position(span.end)),
             message: clean(&finding.message.to_string()) + &scope_suffix(finding, file),
             help: finding.help().as_deref().map(clean),
             keys: finding.keys.iter().map(|key| clean(key)).collect(),
@@ -125,7 +125,7 @@ pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
         || file.roles.iter().filter(|role| !finding.roles.contains(role)).filter_map(|role| role.client());
 
     // Omit the role if the message or a role-specific key already identifies it.
-    let written_key = finding.span.and(finding.keys.first());
+    let written_key = finding.span().and(finding.keys.first());
     let key = written_key.and_then(|key| KeyId::named(key));
     let names_role = |role: Role| {
         finding.message.to_string().contains(role.name())
@@ -212,8 +212,8 @@ pub(super) fn merge_edits(
     redactions: &mut Redactions<'_>,
 ) -> Option<(Span, String)> {
     let mut edits: Vec<&Edit> = fix.edits.iter().collect();
-    edits.sort_by_key(|edit| edit.span);
-    let whole = edits.first()?.span.cover(edits.last()?.span);
+    edits.sort_by_key(|edit| edit.at.span);
+    let whole = edits.first()?.at.span.cover(edits.last()?.at.span);
 
     if edits.iter().any(|edit| edit.file != file) {
         return None;
@@ -225,9 +225,9 @@ pub(super) fn merge_edits(
     let mut text = String::new();
     let mut from = whole.start;
     for edit in edits {
-        text.push_str(&source.text(Span::new(from, edit.span.start)));
+        text.push_str(&source.text(Span::new(from, edit.at.span.start)));
         text.push_str(&edit.text);
-        from = edit.span.end;
+        from = edit.at.span.end;
     }
     Some((whole, text))
 }

@@ -60,7 +60,7 @@ impl<'a> GroupedInfos<'a> {
 
     fn format_location(&self, finding: &Finding) -> String {
         let source = self.report.file(finding.file).source();
-        let line = finding.span.map_or(1, |span| source.line_at(span.start));
+        let line = finding.span().map_or(1, |span| source.line_at(span.start));
         format!("{}:{line}", escaped(source.name()))
     }
 }

@@ -14,10 +14,12 @@ use super::{
     sites::{ConstructionSite, construction_sites},
 };
 use crate::{
-    analysis::finding::{Finding, Fix, Severity},
-    analysis::report::{Report, Review, Secrets, SecretsCache},
-    analysis::suppress::{Suppressed, SuppressedBy},
-    base::version::VersionSet,
+    analysis::{
+        finding::{Finding, Fix, Severity},
+        report::{Report, Review, Secrets, SecretsCache},
+        suppress::{Suppressed, SuppressedBy},
+    },
+    base::{source::FileSpan, version::VersionSet},
     render::{LazySequence, write_json},
 };
 
@@ -325,19 +327,17 @@ pub(crate) fn finding_to_json<'a>(
 ) -> FindingJson<'a> {
     // `upgrade` and `diff` list a finding under its client's file, even if it points into another.
     let file = &report.file(finding.file).parsed;
-    let (source, span) = finding.span.map(|span| file.locate(span)).unzip();
-    let source = source.unwrap_or(file.source());
+    let source = finding.at.as_ref().map_or(file.source(), |at| &at.source);
+    let span = finding.span();
     let start = span.map(|span| source.position(span.start));
     let end = span.map(|span| source.position(span.end));
 
-    let is_local = |fix: &&Fix| {
-        fix.edits.iter().all(|edit| report.file(edit.file).parsed.locate(edit.span).1 == edit.span)
-    };
+    let is_local = |fix: &&Fix| fix.edits.iter().all(|edit| edit.at.is_in(report.file(edit.file).source()));
     let shown_fix = finding.fix.as_ref().filter(is_local).filter(|fix| is_free_of_secrets(fix, secrets));
 
     let hidden = secrets.file(finding.file);
     let related = finding.related.iter().map(|other| {
-        let (source, span) = report.file(other.file).parsed.locate(other.span);
+        let FileSpan { source, span } = &other.at;
         let position = source.position(span.start);
         let message = hidden.scrub(&other.message);
         RelatedJson { path: source.name(), line: position.line, column: position.column, message }
@@ -358,8 +358,8 @@ pub(crate) fn finding_to_json<'a>(
         role: finding.role().name(),
         roles: finding.roles.iter().map(|role| role.name()).collect(),
         client_of: ClientOfJson::of(finding),
-        source: file.source_kind(finding.span),
-        profile: file.profile(finding.span),
+        source: file.source_kind(finding.at.as_ref()),
+        profile: file.profile(finding.at.as_ref()),
         family: finding.clients.family().name(),
         clients: release_names(finding.clients),
         message: hidden.scrub(&finding.message.to_string()).into_owned(),
@@ -379,8 +379,8 @@ fn fix_to_json<'a>(report: &'a Report, fix: &'a Fix, secrets: &Secrets) -> FixJs
             .iter()
             .map(|edit| EditJson {
                 path: report.file(edit.file).source().name(),
-                start: edit.span.start,
-                end: edit.span.end,
+                start: edit.at.span.start,
+                end: edit.at.span.end,
                 text: &edit.text,
             })
             .collect(),

@@ -110,7 +110,7 @@ fn group_by_place<'a>(exceptions: &'a [Suppressed], report: &Report) -> Vec<Vec<
         (finding.rule != rule_id::GUARANTEE_LOST, Reverse(finding.severity))
     });
     let keyed = sorted.into_iter().map(|exception| {
-        let start = exception.finding.span.map(|span| span.start);
+        let start = exception.finding.span().map(|span| span.start);
         ((report.files.position(exception.finding.file), start, &exception.reason), exception)
     });
     group_by_key(keyed).into_iter().map(|(_, group)| group).collect()

@@ -66,9 +66,9 @@ fn follows_from(failure: &Finding, finding: &Finding, facts: &Shortfall) -> bool
         && demands_guarantee(facts.demands())
         && (failure.clients, &failure.inner) == (finding.clients, &finding.inner)
         && related
-            .map(|related| Some(related.span))
-            .chain([failure.span])
-            .any(|span| overlap(span, finding.span))
+            .map(|related| Some(related.at.span))
+            .chain([failure.span()])
+            .any(|span| overlap(span, finding.span()))
 }
 
 /// Whether a requirement is unproved only because its declared clients fail to start.
@@ -79,7 +79,7 @@ fn is_of_stopped_clients(facts: &Shortfall) -> bool {
 /// Returns the mistakes that have several findings. A mistake whose findings are all lost guarantees is omitted.
 fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'a>> {
     let line_of = |finding: &Finding| {
-        (finding.file, finding.span.map(|span| report.file(finding.file).source().line_at(span.start)))
+        (finding.file, finding.span().map(|span| report.file(finding.file).source().line_at(span.start)))
     };
 
     // Index the failures that a shortfall can follow from.
@@ -148,7 +148,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
         let is_of_override = finding.evidence == EvidenceLevel::Inferred(Inference::Override);
         let explains = |mistake: &&mut Mistake<'_>| {
             mistake.is_explained_by(finding)
-                || (is_of_override && overlap(mistake.shortfalls[0].0.span, finding.span))
+                || (is_of_override && overlap(mistake.shortfalls[0].0.span(), finding.span()))
         };
         for line in [line_of(finding), (finding.file, None)] {
             let mut mistakes = by_line.get_mut(&line).into_iter().flatten();
@@ -206,7 +206,7 @@ impl Mistake<'_> {
             })
         };
         (facts.key, facts.is_set) == (shortfall.key, shortfall.is_set)
-            && (!facts.is_set || overlap(first.span, finding.span))
+            && (!facts.is_set || overlap(first.span(), finding.span()))
             && shortfall.requirement.as_ref().is_none_or(is_compatible)
     }
 
@@ -218,7 +218,7 @@ impl Mistake<'_> {
                 rule.fix.as_ref().zip(finding.fix.as_ref()).is_some_and(|(a, b)| a.edits == b.edits);
 
             let is_about_key = if facts.is_set {
-                overlap(rule.span, finding.span)
+                overlap(rule.span(), finding.span())
             } else {
                 facts.key.is_some_and(|key| rule.keys.iter().any(|name| name == key.name()))
             };
@@ -230,12 +230,12 @@ impl Mistake<'_> {
                 && (matches!(rule.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart)
                     || fails_in_late_client);
 
-            let misspells_key = rule.span == finding.span
+            let misspells_key = rule.span() == finding.span()
                 && !facts.is_set
                 && facts.key.is_some_and(|key| intended_key(rule).as_deref() == Some(key.name()));
             // The delivery setting on this line has no effect, or took the place of the one that gave the guarantee.
             let causes_loss = facts.requirement.is_none()
-                && overlap(rule.span, finding.span)
+                && overlap(rule.span(), finding.span())
                 && (!facts.is_set || rule.outcome == Outcome::SilentlyDifferent)
                 && rule.keys.iter().any(|name| DeliveryUse::Decisive.is_suggested_by(&name.to_lowercase()));
 
@@ -277,18 +277,18 @@ impl Mistake<'_> {
         }
 
         if let Some(rule) =
-            self.rules.iter().find(|rule| rule.span == merged.span && self.suits_label_of(rule))
+            self.rules.iter().find(|rule| rule.span() == merged.span() && self.suits_label_of(rule))
         {
             merged.label.clone_from(&rule.label);
             merged.lacks_first_key = rule.lacks_first_key && rule.keys.first() == merged.keys.first();
         }
         for related in findings.iter().flat_map(|finding| &finding.related) {
-            let is_main_place = (merged.file, merged.span) == (related.file, Some(related.span));
+            let is_main_place = (merged.file, merged.span()) == (related.file, Some(related.at.span));
             if !is_main_place
                 && merged
                     .related
                     .iter()
-                    .all(|listed| (listed.file, listed.span) != (related.file, related.span))
+                    .all(|listed| (listed.file, listed.at.span) != (related.file, related.at.span))
             {
                 merged.related.push(related.clone());
             }
@@ -333,11 +333,11 @@ impl Mistake<'_> {
         let items: Vec<_> = items.iter().map(String::as_str).collect();
 
         let file = &report.file(merged.file).parsed;
-        let line = |finding: &Finding| finding.span.map(|span| file.source().line_at(span.start));
+        let line = |finding: &Finding| finding.span().map(|span| file.source().line_at(span.start));
         // A comment above one line does not cover the findings of another.
         let mut findings = self.shortfalls.iter().map(|(finding, _)| finding).chain(&self.rules);
-        let is_on_one_line = merged.span.is_some() && findings.all(|finding| line(finding) == line(merged));
-        let span = if is_on_one_line { merged.span } else { None };
+        let is_on_one_line = merged.at.is_some() && findings.all(|finding| line(finding) == line(merged));
+        let span = if is_on_one_line { merged.span() } else { None };
         describe_comment(file.document(), span, &items)
     }
 
@@ -355,7 +355,7 @@ impl Mistake<'_> {
         }
 
         let edits_line = |rule: &&&Finding| {
-            let is_at_line = |edit: &Edit| edit.file == main.file && overlap(Some(edit.span), main.span);
+            let is_at_line = |edit: &Edit| edit.file == main.file && overlap(Some(edit.at.span), main.span());
             rule.fix.as_ref().is_some_and(|fix| fix.edits.iter().all(is_at_line))
         };
         if self.shortfalls.iter().all(|(_, facts)| facts.is_set && demands_guarantee(facts.demands()))

@@ -94,11 +94,11 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
         };
         let related = finding.related.iter().zip(&shown.related).map(|(other, place)| RdjsonRelated {
             message: place.message.clone(),
-            location: location(other.file, &place.path, Some(other.span)),
+            location: location(other.file, &place.path, Some(other.at.span)),
         });
 
         Diagnostic {
-            location: location(finding.file, &shown.path, finding.span),
+            location: location(finding.file, &shown.path, finding.span()),
             severity: match finding.severity {
                 Severity::Error => "ERROR",
                 Severity::Warning => "WARNING",

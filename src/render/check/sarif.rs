@@ -171,7 +171,7 @@ fn fix_to_sarif(report: &Report, shown: &DisplayFix<'_>) -> Value {
         let source = report.file(edit.file).source();
         let place = |Span { start, end }| region_to_sarif(source.position(start), source.position(end));
         let replacement =
-            json!({ "deletedRegion": place(edit.span), "insertedContent": { "text": edit.text } });
+            json!({ "deletedRegion": place(edit.at.span), "insertedContent": { "text": edit.text } });
         (edit.file, replacement)
     });
 

@@ -101,7 +101,7 @@ impl FindingBlock<'_> {
             return self.write_help(files, out);
         }
 
-        if finding.span.is_none() && finding.related.iter().all(|related| related.file != finding.file) {
+        if finding.at.is_none() && finding.related.iter().all(|related| related.file != finding.file) {
             writeln!(out, "   ──▶ {}", escaped(file.source().name()))?;
         }
         for (id, locations) in self.locations_by_file() {
@@ -117,7 +117,7 @@ impl FindingBlock<'_> {
     /// Groups the finding's locations by file, with the finding's own file first.
     fn locations_by_file(&self) -> Vec<(FileId, Vec<LabelledLocation<'_>>)> {
         let finding = self.finding;
-        let primary = finding.span.map(|span| {
+        let primary = finding.span().map(|span| {
             (finding.file, LabelledLocation { span, label: finding.label.as_deref(), is_primary: true })
         });
         let mut related: Vec<_> = finding.related.iter().take(MAX_RELATED).collect();
@@ -126,7 +126,7 @@ impl FindingBlock<'_> {
         let related = related.into_iter().map(|other| {
             (
                 other.file,
-                LabelledLocation { span: other.span, label: Some(&other.message), is_primary: false },
+                LabelledLocation { span: other.at.span, label: Some(&other.message), is_primary: false },
             )
         });
         let mut by_file: Vec<(FileId, Vec<LabelledLocation<'_>>)> = Vec::new();
@@ -198,7 +198,7 @@ impl FindingBlock<'_> {
         let mut handler = GraphicalReportHandler::new_themed(self.theme(&labels))
             .with_links(false)
             .with_width(self.style.width);
-        if self.finding.span.is_none() && id == self.finding.file {
+        if self.finding.at.is_none() && id == self.finding.file {
             // A finding about a missing key has no position.
             handler = handler.without_primary_span_start();
         }
@@ -309,9 +309,10 @@ mod tests {
 
     fn report(text: &str, spans: &[(usize, usize)]) -> Report {
         let set = releases!("3.0.0"..="3.2.0");
-        let span = |(start, end): (usize, usize)| Span::new(start, end);
+        let source = Source::new("producer.properties", text.as_bytes().to_vec());
+        let at = |(start, end): (usize, usize)| source.at(Span::new(start, end));
         let finding = Finding {
-            span: spans.first().copied().map(span),
+            at: spans.first().copied().map(at),
             keys: vec!["acks".into()],
             roles: vec![Role::Producer],
             clients: VersionSet::one(release!("3.0.1")),
@@ -325,7 +326,7 @@ mod tests {
                 .skip(1)
                 .map(|location| Related {
                     file: FileId(0),
-                    span: span(*location),
+                    at: at(*location),
                     message: "written here".into(),
                 })
                 .collect(),

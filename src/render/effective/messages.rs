@@ -188,7 +188,7 @@ fn without_directory(place: &str, directory: &str) -> String {
 /// Returns `: ${NAME}` if the value is set at run time from that placeholder. More complex placeholders are
 /// omitted, because they could contain a secret.
 fn placeholder_suffix(client: &ClientOfFile<'_>, setting: &Setting<'_>) -> Option<String> {
-    let text = client.configured.text(client.configured.entry(setting.entry()?).value_span);
+    let text = client.configured.entry(setting.entry()?).raw_value();
     let name = placeholder::body(text.trim_matches(['"', '\'', ' ']))?;
     let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-'));
     (setting.because == Some(Because::SetAtRunTime) && is_name && !setting.definition.is_secret())

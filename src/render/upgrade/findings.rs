@@ -3,13 +3,13 @@
 use std::borrow::Cow;
 
 use crate::{
-    analysis::finding::{Finding, Outcome, Severity},
-    analysis::report::Secrets,
-    base::source::Span,
-    base::version::Version,
+    analysis::{
+        finding::{Finding, Outcome, Severity},
+        report::Secrets,
+    },
+    base::{source::FileSpan, version::Version},
     engine::upgrade::ClientUpgrade,
-    model::effective::StartupVerdict,
-    model::resolve::ClientRef,
+    model::{effective::StartupVerdict, resolve::ClientRef},
 };
 
 /// One change in the upgrade report. Equal changes are merged across clients, so each is printed once.
@@ -44,7 +44,7 @@ fn reports_start_failure(client: &ClientUpgrade<'_>, finding: &Finding) -> bool 
     client
         .refusal
         .as_ref()
-        .is_some_and(|reported| (reported.rule, reported.span) == (finding.rule, finding.span))
+        .is_some_and(|reported| (reported.rule, &reported.at) == (finding.rule, &finding.at))
 }
 
 /// Whether the client fails to start on the target release. A finding alone does not prove this, because it
@@ -60,8 +60,9 @@ pub(super) fn describe_finding(
     finding: &Finding,
     clean: &impl Fn(&str) -> String,
 ) -> Vec<String> {
-    let line =
-        finding.span.map_or_else(String::new, |span| format!(" ({})", client.configured.describe(span)));
+    let line = finding.at.as_ref().map_or_else(String::new, |at| {
+        format!(" ({})", client.configured.describe_line(&at.source, at.line()))
+    });
     let message = clean(&finding.message.to_string()) + &line;
     std::iter::once(message).chain(finding.help().as_deref().map(clean)).collect()
 }
@@ -110,13 +111,12 @@ fn is_already_reported(client: &ClientUpgrade<'_>, finding: &Finding, other_find
         return true;
     }
 
-    let line = |span: Span| client.given.configured.describe(span);
-    let has_key_change = |span| {
-        client.changes.keys.iter().any(|change| client.given.format_location(change.entry) == line(span))
-    };
+    let line = |at: &FileSpan| client.given.configured.describe_line(&at.source, at.line());
+    let has_key_change =
+        |at| client.changes.keys.iter().any(|change| client.given.format_location(change.entry) == line(at));
     let supersedes = |other: &Finding| {
-        other.span == finding.span
+        other.at == finding.at
             && (is_resolved || (other.outcome, finding.outcome) == (Outcome::Ignored, Outcome::Ignored))
     };
-    finding.span.is_some_and(|span| has_key_change(span) || other_findings.iter().any(supersedes))
+    finding.at.as_ref().is_some_and(|at| has_key_change(at) || other_findings.iter().any(supersedes))
 }

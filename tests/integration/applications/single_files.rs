@@ -218,7 +218,7 @@ fn duplicate_yaml_key_is_a_syntax_error_in_spring() {
     let text = "spring:\n  kafka.client-id: a\nserver.port: 1\nspring:\n  kafka.producer.acks: 1\n";
     let document = read(Source::new("application.yml", text.as_bytes().to_vec()));
     let problems = document.parts()[0].problems(&|_| false);
-    let [SyntaxProblem { kind: SyntaxKind::Broken { because }, span, .. }] = &problems[..] else {
+    let [(_, SyntaxProblem { kind: SyntaxKind::Broken { because }, span, .. })] = &problems[..] else {
         panic!("{problems:?}")
     };
     assert_eq!((document.source().line_at(span.start), &**because), (4, "duplicate key spring"));

@@ -3,7 +3,7 @@
 use ackward::{
     finding::{FileId, Finding, Outcome, Severity},
     report::Report,
-    source::{Source, Span},
+    source::{FileSpan, Source, Span},
     suppress::{Suppressed, SuppressedBy},
     version::{VersionSet, release, releases},
 };
@@ -45,24 +45,27 @@ pub(crate) fn report_with_line_offset(lines: usize) -> Report {
         report.files.push(made_up::file(source, releases!("3.0.0"..)));
     }
     let find = |report: &Report, file: usize, text: &str, nth: usize| {
-        let bytes = report.files[FileId(file)].source().bytes();
+        let source = report.files[FileId(file)].source();
+        let bytes = source.bytes();
         let starts = (0..bytes.len()).filter(|&at| bytes[at..].starts_with(text.as_bytes()));
         let start = starts.collect::<Vec<_>>()[nth];
-        Span::new(start, start + text.len())
+        source.at(Span::new(start, start + text.len()))
     };
-    let acks = find(&report, 0, "acks=1", 0);
-    let acks_again = find(&report, 0, "acks=1", 1);
-    let password = find(&report, 0, "hunter2", 0);
-    let jaas = find(&report, 0, "sasl.jaas.config=x \\\n  password", 0);
-    let client_id = find(&report, 1, "client.id", 0);
-    let linger = find(&report, 1, "linger.ms=5", 1);
-    let latin = find(&report, 2, "acks=1", 0);
-    let idempotence = |span| {
-        finding("idempotence-silently-off", Severity::Warning, 0, Some(span), &["acks", "enable.idempotence"])
+    let acks = &find(&report, 0, "acks=1", 0);
+    let acks_again = &find(&report, 0, "acks=1", 1);
+    let password = &find(&report, 0, "hunter2", 0);
+    let jaas = &find(&report, 0, "sasl.jaas.config=x \\\n  password", 0);
+    let client_id = &find(&report, 1, "client.id", 0);
+    let linger = &find(&report, 1, "linger.ms=5", 1);
+    let latin = &find(&report, 2, "acks=1", 0);
+    let idempotence = |at| {
+        finding("idempotence-silently-off", Severity::Warning, 0, Some(at), &["acks", "enable.idempotence"])
     };
     let bad_password =
         finding("placeholder-password", Severity::Error, 0, Some(password), &["ssl.key.password"]);
-    let jaas_edits = [(Span::new(jaas.start, jaas.start + 4), "SASL"), (Span::new(jaas.end, jaas.end), "x")];
+    let jaas_start = jaas.source.at(Span::new(jaas.span.start, jaas.span.start + 4));
+    let jaas_end = jaas.source.at(Span::at(jaas.span.end));
+    let jaas_edits = [(&jaas_start, "SASL"), (&jaas_end, "x")];
     report.findings = vec![
         changed(idempotence(acks), |finding| {
             finding.label = Some("a retry can now write a record twice".into());
@@ -116,10 +119,10 @@ fn finding(
     rule: &'static str,
     severity: Severity,
     file: usize,
-    span: Option<Span>,
+    at: Option<&FileSpan>,
     keys: &[&str],
 ) -> Finding {
-    changed(made_up::finding(rule, span), |finding| {
+    changed(made_up::finding(rule, at.cloned()), |finding| {
         finding.severity = severity;
         finding.outcome = Outcome::WeakerGuarantee;
         finding.file = FileId(file);

@@ -302,7 +302,7 @@ fn rdjson_counts_columns_in_bytes() {
     let report = edge_cases::report();
     let value = render_json(Format::Rdjson);
     for (finding, diagnostic) in report.findings.iter().zip(value["diagnostics"].as_array().unwrap()) {
-        let Some(span) = finding.span else {
+        let Some(span) = finding.span() else {
             assert!(diagnostic["location"]["range"].is_null());
             continue;
         };

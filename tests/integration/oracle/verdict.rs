@@ -144,7 +144,7 @@ fn only_silently_non_idempotent_producers_get_exactly_one_warning() {
                 real.scenario
             );
             assert!(
-                matching.iter().all(|one| one.severity == Severity::Warning && one.span.is_some()),
+                matching.iter().all(|one| one.severity == Severity::Warning && one.at.is_some()),
                 "{matching:?}"
             );
         }

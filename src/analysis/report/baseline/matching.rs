@@ -117,7 +117,7 @@ pub(super) fn match_findings(
 /// Covers a finding if the same mistake is covered with another severity, which it has on other releases.
 fn cover_split_findings(report: &Report, current_entries: &[Known], covered: &mut [bool]) {
     let findings = report.findings.iter().enumerate().filter(|(_, finding)| may_share_entry(finding));
-    let mistakes = findings.map(|(index, finding)| ((&current_entries[index], finding.span), index));
+    let mistakes = findings.map(|(index, finding)| ((&current_entries[index], finding.span()), index));
     for (_, indexes) in group_by_key(mistakes) {
         if indexes.iter().any(|index| covered[*index]) {
             for index in indexes {
@@ -143,7 +143,7 @@ fn try_decrement(count: &mut usize) -> bool {
 /// Whether a finding's values are literals that none of the stored entry's profiles supplies. Another profile that
 /// gets the finding then has the very line that was accepted.
 fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) -> bool {
-    let Some(span) = finding.span else { return false };
+    let Some(span) = finding.span() else { return false };
 
     // The line may have come from a profile that is gone.
     let clients = report.file(finding.file).parsed.parts().iter().filter_map(Client::layered);
@@ -153,7 +153,7 @@ fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) 
         return false;
     }
 
-    let related = finding.related.iter().map(|related| (related.file, related.span));
+    let related = finding.related.iter().map(|related| (related.file, related.at.span));
     related.chain([(finding.file, span)]).all(|(file, span)| {
         let parsed = &report.file(file).parsed;
         let is_literal =
@@ -178,9 +178,9 @@ fn is_unchanged(
     (file, parsed): (FileId, &ParsedFile),
 ) -> bool {
     let is_primary = file == finding.file;
-    let primary_span = if is_primary { finding.span } else { None };
+    let primary_span = if is_primary { finding.span() } else { None };
     let related = finding.related.iter().filter(|related| related.file == file);
-    let spans = primary_span.into_iter().chain(related.map(|related| related.span));
+    let spans = primary_span.into_iter().chain(related.map(|related| related.at.span));
     let marked: Vec<Entry<'_>> = spans.filter_map(|span| parsed.document().entry_at(span.start)).collect();
 
     stored.keys.iter().all(|(key, value)| {

@@ -345,7 +345,7 @@ fn covered_by(kept: &BTreeMap<Known, usize>, report: &Report, base: &BaselineRoo
 /// Whether an earlier line of a finding's file sets the same key as the finding's line.
 fn repeats_earlier_key(finding: &Finding, report: &Report) -> bool {
     let file = &report.file(finding.file).parsed;
-    let Some(entry) = finding.span.and_then(|span| file.document().entry_at(span.start)) else {
+    let Some(entry) = finding.span().and_then(|span| file.document().entry_at(span.start)) else {
         return false;
     };
     file.document().entries().any(|other| other.line < entry.line && other.raw_key() == entry.raw_key())
@@ -356,10 +356,10 @@ mod tests {
     use std::path::Path;
 
     use super::*;
+    use crate::base::source::FileSpan;
     use crate::{
         analysis::finding::{FileId, Outcome, Severity},
         analysis::report::ReportedFile,
-        base::source::Span,
         base::version::VersionSet,
         input::reader,
         kafka::Role,
@@ -372,7 +372,7 @@ mod tests {
             let file = reader::read(Source::new(*name, text.as_bytes().to_vec()));
             for entry in file.document().entries() {
                 if entry.marked_value().contains('1') || entry.marked_value().contains("hunter2") {
-                    report.findings.push(finding(index, entry.key, entry.span()));
+                    report.findings.push(finding(index, entry.key, entry.into()));
                 }
             }
             report.files.push(ReportedFile {
@@ -389,9 +389,9 @@ mod tests {
         report
     }
 
-    fn finding(file: usize, key: &str, span: Span) -> Finding {
+    fn finding(file: usize, key: &str, at: FileSpan) -> Finding {
         Finding {
-            span: Some(span),
+            at: Some(at),
             keys: vec![key.to_owned(), "absent".to_owned()],
             roles: vec![Role::Producer],
             clients: VersionSet::ALL,

@@ -2,7 +2,7 @@
 
 use super::{Redaction, Visibility, names};
 use crate::{
-    analysis::report::secrets::{all_entries, has_setting_name},
+    analysis::report::secrets::{has_setting_name, own_entries},
     base::source::Span,
     input::{
         client::ParsedFile,
@@ -24,9 +24,9 @@ impl Redaction {
         }
 
         names::reveal_names(source, false, |span| self.reveal(span));
-        for entry in all_entries(file) {
+        for entry in own_entries(file) {
             // Text inside a value stays hidden even if it looks like a name.
-            for (_, part) in overlapping_fragments(&fragments, entry.value_span) {
+            for (_, part) in overlapping_fragments(&fragments, entry.value_location().span) {
                 self.set_visibility(part, Visibility::Hidden);
             }
         }
@@ -42,12 +42,12 @@ impl Redaction {
             }
         }
 
-        for entry in all_entries(file) {
+        for entry in own_entries(file) {
             if has_setting_name(entry) {
-                self.reveal_literals(&fragments, entry.key_span, entry.key);
+                self.reveal_literals(&fragments, entry.key_location().span, entry.key);
             }
             if is_public_setting(entry.key, entry.marked_value()) {
-                self.reveal_literals(&fragments, entry.value_span, entry.marked_value());
+                self.reveal_literals(&fragments, entry.value_location().span, entry.marked_value());
             }
         }
 

@@ -13,7 +13,7 @@ use std::collections::{HashMap, HashSet};
 use super::{
     Report,
     matcher::MIN_PATTERN_LEN,
-    secrets::{MAX_CACHED_FILES, Secrets, all_entries, has_setting_name, placeholder_names},
+    secrets::{MAX_CACHED_FILES, Secrets, all_entries, has_setting_name, own_entries, placeholder_names},
 };
 use crate::{
     analysis::finding::FileId,
@@ -73,8 +73,8 @@ impl Redaction {
 
         names::reveal_names(source, !redaction.is_code, |span| redaction.reveal(span));
         // Text inside a value stays hidden even if it looks like a name.
-        for entry in all_entries(file) {
-            redaction.set_visibility(entry.value_span, Visibility::Hidden);
+        for entry in own_entries(file) {
+            redaction.set_visibility(entry.value_location().span, Visibility::Hidden);
         }
         if source.file_name().to_ascii_lowercase().ends_with(".sql") {
             redaction.reveal_statement_starts(file);
@@ -142,8 +142,8 @@ impl Redaction {
                 continue;
             }
 
-            let line_start = self.source.whole_line(entry.key_span.start).start;
-            let before_key = Span::new(line_start, entry.key_span.start);
+            let line_start = self.source.whole_line(entry.key_location().span.start).start;
+            let before_key = Span::new(line_start, entry.key_location().span.start);
             let text = self.source.text(before_key);
             if !text.contains(['\'', '"']) && !text.contains("*/") {
                 self.set_visibility(before_key, Visibility::Code);
@@ -154,21 +154,24 @@ impl Redaction {
     fn reveal_settings(&mut self, file: &ParsedFile) {
         let mut referenced = HashSet::new();
         for entry in all_entries(file) {
-            if has_setting_name(entry) {
-                self.reveal(entry.key_span);
+            let is_here = entry.is_in_own_file();
+            if is_here && has_setting_name(entry) {
+                self.reveal(entry.key_location().span);
             }
             for parent in entry.parents() {
                 self.reveal(*parent);
             }
             if !entry.has_empty_value() && is_public_setting(entry.key, entry.marked_value()) {
-                self.reveal(entry.value_span);
+                if is_here {
+                    self.reveal(entry.value_location().span);
+                }
                 referenced.extend(placeholder_names(entry));
             }
         }
 
         // A value that a public setting refers to with a placeholder may be shown too.
         for entry in file.whole().entries().filter(|entry| referenced.contains(entry.raw_key())) {
-            self.reveal(entry.value_span);
+            self.reveal(entry.value_location().span);
         }
     }
 
@@ -215,7 +218,7 @@ impl<'a> Redactions<'a> {
     pub(crate) fn new(report: &'a Report) -> Self {
         let mut related = HashMap::<FileId, Vec<Span>>::new();
         for place in report.findings.iter().flat_map(|finding| &finding.related) {
-            related.entry(place.file).or_default().push(place.span);
+            related.entry(place.file).or_default().push(place.at.span);
         }
         Self { report, related, cache: HashMap::new() }
     }

@@ -93,10 +93,11 @@ fn check_part(
     };
 
     if !part_requirements.is_mention && requirement.conditions().any(|condition| is_undecidable(&condition)) {
-        let first = configured.entries().next().map(|entry| entry.span());
+        let first = configured.entries().next().map(|entry| entry.location());
         let finding = requirement.unverified_finding(
             file,
-            &Gap { span: first, ..Gap::new(GapKind::ROLE, "unknown roles", UNKNOWN_ROLE) },
+            first,
+            &Gap::new(GapKind::ROLE, "unknown roles", UNKNOWN_ROLE),
             Some(part.key(None)),
         );
         findings.extend(finding.map(|finding| Finding { clients: part.input.releases, ..finding }));
@@ -136,7 +137,7 @@ fn check_part(
 fn merge_finding(findings: &mut Vec<Finding>, new: Finding) {
     let overriding = |finding: &Finding| finding.shortfall.as_ref()?.overriding.clone();
     let is_equal = |existing: &&mut Finding| {
-        (existing.span, &existing.message) == (new.span, &new.message)
+        (&existing.at, &existing.message) == (&new.at, &new.message)
             && overriding(existing) == overriding(&new)
     };
     let Some(existing) = findings.iter_mut().find(is_equal) else { return findings.push(new) };

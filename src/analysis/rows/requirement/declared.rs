@@ -14,6 +14,7 @@ use crate::{
             required_value::ValueConstraint,
         },
     },
+    base::source::FileSpan,
     input::{
         client::{Client, LayeredClient},
         config_source::is_application_file,
@@ -152,6 +153,7 @@ impl Requirement {
     pub(crate) fn unverified_finding(
         &self,
         file: FileId,
+        at: Option<FileSpan>,
         gap: &Gap,
         client: Option<ClientKey>,
     ) -> Option<Finding> {
@@ -175,7 +177,7 @@ impl Requirement {
         let details = Details { variant: Some(variant), ..details };
         let shortfall =
             Shortfall { clients: Vec::from_iter(client), ..Shortfall::of_requirement(demands, &details) };
-        let finding = engine_finding(FileRule::RequirementNotProved, file, gap.span, &details);
+        let finding = engine_finding(FileRule::RequirementNotProved, file, at, &details);
         Some(Finding { shortfall: Some(Box::new(shortfall)), ..finding })
     }
 

@@ -265,7 +265,7 @@ impl DemandCheck<'_> {
                 is_late: false,
             })),
             clients: VersionSet::one(client.effective.version),
-            ..engine_finding(broken_rule, file, entry.map(|entry| entry.span()), &details)
+            ..engine_finding(broken_rule, file, entry.map(|entry| entry.location()), &details)
         };
 
         let facts = Shortfall::of_requirement(vec![condition.demand()], &details);

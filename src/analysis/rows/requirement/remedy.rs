@@ -257,7 +257,7 @@ fn try_candidate_settings(
         return Some(Remedy { text: line, edits: vec![edit] });
     }
     // A container's variable has no profile.
-    if is_in_container && configured.locate(edit.span).0.name() == configured.source().name() {
+    if is_in_container && edit.at.is_in(configured.source()) {
         return Some(Remedy::without_edits(line));
     }
 

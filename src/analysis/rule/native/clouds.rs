@@ -98,7 +98,7 @@ pub(super) fn check_event_hubs_user(cx: &ClientContext<'_>) -> Option<ClientProb
     let name = quoted[1..].split(quote).next()?;
 
     // Compose interpolates a dollar sign that is not doubled. Any other placeholder may be right.
-    let raw = cx.own.file.client.text(entry.value_span);
+    let raw = entry.raw_value();
     let is_replaced = name == UNKNOWN && raw.contains("$ConnectionString");
     let is_literal = !name.contains(UNKNOWN) && !name.contains(['$', '{', '<', '%', '@']);
     (is_replaced || is_literal).then(|| ClientProblem::new([key::SASL_JAAS_CONFIG]))

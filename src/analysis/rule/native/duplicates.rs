@@ -39,8 +39,10 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
     let mut seen = HashMap::with_capacity(file.keys.len());
     // A framework may copy one line to a client several times.
     let mut lines = HashSet::with_capacity(file.keys.len());
-    for entry in
-        file.client.entries().filter(|entry| is_read(entry) && lines.insert((entry.raw_key(), entry.span())))
+    for entry in file
+        .client
+        .entries()
+        .filter(|entry| is_read(entry) && lines.insert((entry.raw_key(), entry.location())))
     {
         let Some(earlier) = seen.insert(entry.raw_key(), entry) else { continue };
         let is_repeat = entry.trimmed_marked_value() == earlier.trimmed_marked_value();
@@ -60,8 +62,17 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
 
 /// Whether two entries are the `name` of a REST request and the `name` in its `config`.
 fn are_outer_and_inner_name(client: &Client, earlier: ClientEntry<'_>, entry: ClientEntry<'_>) -> bool {
-    let between = || client.source().bytes().get(earlier.span().end..entry.span().start).unwrap_or_default();
-    entry.key == "name" && client.syntax() == Syntax::Json && between().contains(&b'{')
+    let between = || {
+        entry
+            .source()
+            .bytes()
+            .get(earlier.location().span.end..entry.location().span.start)
+            .unwrap_or_default()
+    };
+    entry.key == "name"
+        && client.syntax() == Syntax::Json
+        && earlier.source().name() == entry.source().name()
+        && between().contains(&b'{')
 }
 
 /// Whether a key is used as a substitute for a comment in JSON, such as `"_comment"` or `"//"`.

@@ -61,5 +61,5 @@ pub(super) fn run_pair_rules(
 ) -> Vec<Finding> {
     let mut findings = Collector::default();
     check_pair(&mut FileContext { file, clients, options, findings: &mut findings }, partner);
-    findings.finish()
+    findings.finish(file.client)
 }

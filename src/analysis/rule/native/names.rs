@@ -18,7 +18,7 @@ use crate::{
         },
     },
     base::{
-        source::Span,
+        source::{FileSpan, Span},
         text::is_digits,
         version::{Family, Version, VersionSet, releases},
     },
@@ -340,11 +340,11 @@ fn report_separator<'c, 'a>(
     entry: ClientEntry<'_>,
     name: &str,
 ) -> FindingBuilder<'c, 'a> {
-    let span = Span::at(entry.key_part(name.len()..entry.key.len()).start);
+    let FileSpan { source, span } = entry.key_part(name.len()..entry.key.len());
     cx.report_absent(FileRule::SeparatorMissing, name)
-        .span(entry.key_span)
+        .highlight(entry.key_location())
         .corrects(Correction::sets(name, Some(&entry.key[name.len()..])))
-        .fix([Change { span, text: "=".into() }])
+        .fix([(source, Change { span: Span::at(span.start), text: "=".into() })])
 }
 
 /// Starts a finding for a misnamed key, with a fix that renames it to `intended` if the value remains valid.

@@ -34,9 +34,9 @@ pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
         }
 
         let source = problem.file.as_ref().unwrap_or(&layered.file);
-        let span = problem.span.and_then(|span| client.source_map()?.global_span(source, span));
-        let roles = if file.views.len() > 1 { cx.affected_roles(rule, span) } else { vec![file.role] };
-        let site = FindingSite { file: file.id, span, keys: problem.keys.clone(), roles, inner: None };
+        let at = problem.span.map(|span| source.at(span));
+        let roles = if file.views.len() > 1 { cx.affected_roles(rule, at.as_ref()) } else { vec![file.role] };
+        let site = FindingSite { file: file.id, at, keys: problem.keys.clone(), roles, inner: None };
         let render = || Rendered::of(rule, &problem_details(problem), None);
         cx.findings.add(rule, Grade::of(rule), site, releases, render);
     }

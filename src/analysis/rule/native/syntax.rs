@@ -12,6 +12,7 @@ use crate::{
             message::{display_key, display_keys, display_value},
         },
     },
+    base::source::Source,
     input::{
         client::{Client, ClientEntry, Correction},
         document::{SyntaxKind, SyntaxProblem, UNKNOWN},
@@ -21,14 +22,20 @@ use crate::{
 };
 
 pub(super) fn check_syntax(cx: &mut FileContext<'_>) {
-    for problem in cx.file.client.problems(&|name| cx.file.is_relevant_key(name)) {
+    for (source, problem) in cx.file.client.problems(&|name| cx.file.is_relevant_key(name)) {
         if let Some((rule, variant)) = rule_for_problem(&problem.kind) {
-            report(cx, &problem, rule, variant);
+            report(cx, source, &problem, rule, variant);
         }
     }
 }
 
-fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, variant: Variant) {
+fn report(
+    cx: &mut FileContext<'_>,
+    source: &Source,
+    problem: &SyntaxProblem,
+    rule: FileRule,
+    variant: Variant,
+) {
     let file = cx.file;
     let client = cx.file.client;
     let kind = &problem.kind;
@@ -48,7 +55,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
     // An apparent comment may be the end of a secret.
     let may_be_secret = *kind == SyntaxKind::InlineComment && key.is_some_and(is_secret_key);
     let is_harmless = variant == Variant::NoKey
-        || has_comment_as_value(client, problem)
+        || has_comment_as_value(source, problem)
         || (*kind == SyntaxKind::QuotedValue && entry.is_some_and(is_empty_login));
     let Grade { severity, outcome } = match intended.as_deref().and_then(KeyId::named) {
         Some(key) => cx.misnamed_key_grade(key),
@@ -71,15 +78,15 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
         .chain(detached.iter().map(|entry| entry.key).filter(|name| is_printable(name)));
     let marks_entry =
         matches!(kind, SyntaxKind::QuotedValue | SyntaxKind::InlineComment | SyntaxKind::BrokenJaas { .. });
-    let span = match entry {
-        Some(entry) if marks_entry => entry.span(),
-        _ => problem.span,
+    let at = match entry {
+        Some(entry) if marks_entry => entry.location(),
+        _ => source.at(problem.span),
     };
 
-    let (argument, text) = message_argument(client, problem, entry);
-    let corrections = entry.map(|entry| corrections(client, problem, entry)).unwrap_or_default();
+    let (argument, text) = message_argument(source, problem, entry);
+    let corrections = entry.map(|entry| corrections(problem, entry)).unwrap_or_default();
     cx.report_at(rule, entry)
-        .span(span)
+        .highlight(at)
         .keys(keys.chain(dropped_key(kind)))
         .related(&detached)
         .grade(severity, outcome)
@@ -151,9 +158,8 @@ const fn rule_for_problem(kind: &SyntaxKind) -> Option<(FileRule, Variant)> {
 }
 
 /// Whether a comment takes the place of a value: `topic.prefix: # TODO`.
-fn has_comment_as_value(client: &Client, problem: &SyntaxProblem) -> bool {
-    let (source, span) = client.locate(problem.span);
-    let rest = source.bytes().get(span.end..).unwrap_or_default();
+fn has_comment_as_value(source: &Source, problem: &SyntaxProblem) -> bool {
+    let rest = source.bytes().get(problem.span.end..).unwrap_or_default();
     let next = rest.iter().find(|byte| !matches!(byte, b':' | b' ' | b'\t'));
     matches!(problem.kind, SyntaxKind::Null { .. }) && next == Some(&b'#')
 }
@@ -181,7 +187,7 @@ fn intended_name(problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Option<Stri
         }
         SyntaxKind::QuotedKey => Some(entry.key.trim_matches(|char| QUOTES.contains(char)).to_owned()),
         SyntaxKind::ShellAssignment { name } => Some(name.to_lowercase().replace('_', ".")),
-        SyntaxKind::InvisibleCharacter { .. } if problem.span.start < entry.key_span.end => {
+        SyntaxKind::InvisibleCharacter { .. } if problem.span.start < entry.key_location().span.end => {
             Some(entry.key.chars().filter(char::is_ascii_graphic).collect())
         }
         _ => None,
@@ -189,7 +195,7 @@ fn intended_name(problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Option<Stri
 }
 
 /// Returns the settings that the client receives in place of `entry` once a syntax problem is corrected.
-fn corrections(client: &Client, problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Vec<Correction> {
+fn corrections(problem: &SyntaxProblem, entry: ClientEntry<'_>) -> Vec<Correction> {
     /// No id or mode is this long. Joined lines can each have a problem, so searching their value for each takes
     /// quadratic time.
     const MAX_VALUE_BYTES: usize = 1024;
@@ -207,7 +213,7 @@ fn corrections(client: &Client, problem: &SyntaxProblem, entry: ClientEntry<'_>)
     }
 
     // Text that joined the value, such as a comment, may have lost an escape. The clean value is then unknown.
-    let excess = client.text(problem.span);
+    let excess = entry.source().text(problem.span);
     let before_excess = value.rfind(excess.trim()).map(|start| &value[..start]);
     let with_value = |value: Option<&str>| Correction::sets(entry.key, value);
 
@@ -254,7 +260,7 @@ fn detached_entries(kind: &SyntaxKind) -> Range<usize> {
 /// Builds the message template argument for a syntax problem: the parser's error, the kind of value, the name
 /// of an invisible character or the offending text.
 fn message_argument(
-    client: &Client,
+    source: &Source,
     problem: &SyntaxProblem,
     entry: Option<ClientEntry<'_>>,
 ) -> (Argument, String) {
@@ -264,7 +270,7 @@ fn message_argument(
         SyntaxKind::InvisibleCharacter { character } => *character,
         _ => {
             let key = entry.map_or("", |entry| entry.key);
-            return (Argument::Part, display_value(key, &client.text(problem.span)));
+            return (Argument::Part, display_value(key, &source.text(problem.span)));
         }
     };
 

@@ -82,7 +82,7 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let mut unread = client.layered()?.overriding_layers(entry.key).flat_map(|layer| &layer.open);
     let may_vary = unread.any(|source| !source.is_outside)
         || entry.literal().is_none()
-        || client.text(entry.value_span).contains(['$', '{']);
+        || entry.raw_value().contains(['$', '{']);
     // Before 3.0, spring-kafka's listener containers append the input partition and need a common prefix.
     let is_per_partition = Host::of(client) == Some(Host::Spring)
         && cx.own.effective.version < release!("3.3.0")

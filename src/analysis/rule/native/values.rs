@@ -194,7 +194,7 @@ pub(super) fn check_task_transactions(cx: &ClientContext<'_>) -> Option<ClientPr
 pub(super) fn check_random_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let id = KeyRef::Own(key::TRANSACTIONAL_ID);
     let (_, entry) = cx.entry(id)?;
-    let raw = entry.client().text(entry.value_span);
+    let raw = entry.raw_value();
     let is_random =
         entry.setting().is_some_and(|setting| setting.value == crate::input::client::LayerValue::Random);
     let part = if is_random {

@@ -35,8 +35,8 @@ pub(super) fn merge_lost_idempotence(findings: &mut Vec<Finding>, options: &Opti
     findings.retain_mut(|finding| {
         let Some(own_rank) = rank(finding) else { return true };
         for (_, main) in ranked.iter().filter(|(rank, _)| *rank < own_rank) {
-            let mut places = main.related.iter().map(|related| related.span).chain(main.span);
-            if main.severity >= finding.severity && places.any(|span| Some(span) == finding.span) {
+            let mut places = main.related.iter().map(|related| &related.at).chain(&main.at);
+            if main.severity >= finding.severity && places.any(|at| Some(at) == finding.at.as_ref()) {
                 finding.clients = finding.clients.difference(main.clients);
             }
         }

@@ -42,7 +42,7 @@ pub(super) fn describe_restored_line(finding: &Finding, client: &Client) -> Opti
 /// Returns the finding's Kafka keys that the client does not set.
 pub(super) fn absent_keys<'a>(finding: &'a Finding, client: &'a Client) -> impl Iterator<Item = &'a str> {
     let is_setting = |name: &&str| {
-        finding.span.is_none()
+        finding.at.is_none()
             || unprefixed_key(name).is_some()
             || KeyId::named_in(client.family(), name).is_some()
             || BrokerSetting::all().iter().any(|setting| setting.name == *name)
@@ -101,7 +101,7 @@ pub(super) fn tests_idempotence(finding: &Finding) -> bool {
 pub(super) fn depends_on_absent_key(finding: &Finding, is_set: impl Fn(KeyId) -> bool) -> bool {
     let absent = |name: &String| KeyId::named(name).filter(|key| !is_set(*key));
     let is_about_absent =
-        finding.span.is_none() && finding.keys.first().is_none_or(|key| absent(key).is_some());
+        finding.at.is_none() && finding.keys.first().is_none_or(|key| absent(key).is_some());
     is_about_client_behaviour(finding)
         && (is_about_absent || finding.keys.iter().filter_map(absent).any(has_no_default))
 }

@@ -3,7 +3,7 @@
 use super::keys::entries;
 use crate::{
     analysis::finding::{Edit, Finding},
-    base::source::Source,
+    base::source::{FileSpan, Source},
     input::{
         client::{Client, LayerSetting},
         config_source::profiles_at,
@@ -12,7 +12,7 @@ use crate::{
 
 /// Returns the profiles affected by an edit, or an empty list if it may affect all profiles.
 pub(in crate::analysis) fn edited_profiles(edit: &Edit, client: &Client) -> Vec<String> {
-    let (source, span) = client.locate(edit.span);
+    let FileSpan { source, span } = &edit.at;
     if !span.is_empty() {
         return profiles_in(client, source, span.end);
     }
@@ -31,10 +31,8 @@ pub(super) fn fix_affects_other_profiles(finding: &Finding, client: &Client) -> 
 
     let ranks = || entries(finding, client).map(|entry| entry.setting().and_then(LayerSetting::rank));
     ranks().min() != ranks().max()
-        && entries(finding, client).any(|entry| {
-            let (source, span) = client.locate(entry.key_span);
-            !profiles_in(client, source, span.end).is_empty()
-        })
+        && entries(finding, client)
+            .any(|entry| !profiles_in(client, entry.source(), entry.key_location().span.end).is_empty())
         && fix.edits.iter().any(|edit| edit.file == finding.file && edited_profiles(edit, client).is_empty())
 }
 

@@ -199,7 +199,7 @@ pub(super) fn is_scheme_in_localhost_fallback(input: &RuleInput<'_>, finding: &F
 
 pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let entry =
-        finding.span.and_then(|span| input.client.entry_at(span.start).filter(|entry| entry.span() == span));
+        finding.at.as_ref().and_then(|at| input.client.entry_at(at).filter(|entry| entry.location() == *at));
     entry.is_some_and(|entry| match input.completeness {
         Completeness::Template => entry.trimmed_marked_value().is_empty(),
         other => is_intentionally_blank(entry, other == Completeness::Complete),
@@ -315,7 +315,7 @@ fn points_at_overridable_property(finding: &Finding, client: &Client) -> bool {
         client.layered().is_some_and(|layered| layered.layers.last().is_some_and(|top| top.open.is_some()));
     !finding.keys.is_empty()
         && entries(finding, client).next().is_none()
-        && finding.span.is_some_and(|span| is_open || client.text(span).contains("${"))
+        && finding.at.as_ref().is_some_and(|at| is_open || at.text().contains("${"))
 }
 
 /// Whether an ignored setting is harmless, because another setting already has the intended effect.
@@ -428,7 +428,7 @@ pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) ->
 /// are wrong on their own are still reported, with inferred evidence.
 pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_set = || finding.keys.first().is_some_and(|key| entry(input.client, key).is_some());
-    let is_written = || finding.span.is_some() || entries(finding, input.client).next().is_some();
+    let is_written = || finding.at.is_some() || entries(finding, input.client).next().is_some();
     assumes_overridable_key_is_unset(input, finding)
         && !(input.client.layered().is_some_and(|client| client.application.lacks_only_module)
             && is_written())

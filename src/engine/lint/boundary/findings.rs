@@ -93,16 +93,17 @@ impl<'a> ReaderFindings<'a> {
         let index = writer.row.releases.newest().and_then(|release| {
             participants[0].resolve(release, |_, client| Some(client.entry(key::TRANSACTIONAL_ID)?.index))?
         });
-        let entry = index.map(|index| configured.entry(index)).filter(|entry| !entry.span().is_empty());
+        let entry = index.map(|index| configured.entry(index)).filter(|entry| entry.has_text());
         // The baseline entry of a plain pair has the keys of both clients.
         if configured.is_whole_file() && writer.row.inner.is_none() {
             finding.keys.extend(entry.map(|entry| entry.key.into()));
         }
         let file = FileId(writer.id.file);
-        let span = entry.map(|entry| entry.span()).or(writer.row.span);
+        let at =
+            entry.map(|entry| entry.location()).or_else(|| Some(configured.source().at(writer.row.span?)));
         let message =
             if writer.is_by_window { "this producer has a saved window" } else { "writes in transactions" };
-        finding.related.extend(span.map(|span| Related { file, span, message: message.into() }));
+        finding.related.extend(at.map(|at| Related { file, at, message: message.into() }));
     }
 
     pub(super) fn finish(mut self) -> BTreeMap<ClientId, Finding> {

@@ -221,7 +221,7 @@ fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut
         roles: vec![role],
         clients: report.releases_of(file),
         advice: Advice::new(UNDO_LINE),
-        ..engine_finding(FileRule::GuaranteeLost, file, Some(*span), &details)
+        ..engine_finding(FileRule::GuaranteeLost, file, report.place(file, Some(*span)), &details)
     };
 
     let value = Some(weakening.setting.clone());

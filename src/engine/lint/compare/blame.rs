@@ -26,11 +26,11 @@ use crate::{
     },
     base::{
         sort::{group_by_key, sorted_unique},
-        source::Span,
+        source::{FileSpan, Span},
         text::{join_and, pluralize},
     },
     input::{
-        client::{FileSpan, describe_declared_environments},
+        client::describe_declared_environments,
         document::{Gap, describe_environments},
     },
     kafka::{DeliveryGuarantee, Role, key},
@@ -440,7 +440,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         keys: Vec::from_iter(cell.map(|cell| cell.answer.key.name().to_owned())),
         roles: Vec::from_iter(before.role),
         clients: if now.releases.is_empty() { before.releases } else { now.releases },
-        ..engine_finding(FileRule::GuaranteeLost, file, span, &details)
+        ..engine_finding(FileRule::GuaranteeLost, file, report.place(file, span), &details)
     };
 
     // Without a line to blame, the place only says where a comment goes.

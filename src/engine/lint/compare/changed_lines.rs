@@ -4,9 +4,12 @@ use std::{cell::RefCell, collections::HashMap, rc::Rc};
 
 use super::old_files::OldFiles;
 use crate::{
-    base::{line_diff::LineDiff, source::Source, stage::leaves_development},
+    base::{
+        line_diff::LineDiff,
+        source::{FileSpan, Source},
+        stage::leaves_development,
+    },
     engine::lint::request::lookup::Lookup,
-    input::client::FileSpan,
     workspace::git::display_path_in,
 };
 

@@ -48,5 +48,5 @@ fn file_with_login<'a>(row: &ListedClient, pass: &'a Pass) -> Option<&'a str> {
     let file = pass.run.report.files.iter().find(|file| file.source().name() == row.original_path())?;
     let part = file.parsed.clients().get(row.part)?;
     let login = part.entries().find(|entry| mentions(entry.key, "jaas"))?;
-    Some(part.locate(login.span()).0.name())
+    Some(login.source().name())
 }

@@ -6,8 +6,7 @@
 use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient, loss_report::UNDO_LINE};
 use crate::{
     analysis::rows::{ListedClient, delivery_mode::DeliveryMode},
-    base::source::Source,
-    input::client::FileSpan,
+    base::source::{FileSpan, Source},
     kafka::DeliveryGuarantee::Transactional,
 };
 

@@ -12,8 +12,8 @@ use super::{
 };
 use crate::{
     analysis::rows::{ListedClient, deciding_lines::SettingLine},
-    base::sort::group_by_key,
-    input::client::{EvidenceLevel, FileSpan},
+    base::{sort::group_by_key, source::FileSpan},
+    input::client::EvidenceLevel,
     kafka::DeliveryGuarantee,
 };
 

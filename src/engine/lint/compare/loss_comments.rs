@@ -14,7 +14,7 @@ use crate::{
     },
     base::{
         rule_id,
-        source::{Source, Span},
+        source::{FileSpan, Source, Span},
     },
     input::{document::Document, evidence::squash},
     kafka::{DeliveryGuarantee, DeliveryUse, KeyId, delivery_name_endings},
@@ -52,7 +52,7 @@ pub(super) fn expired_comments(
     Expired { comments, is_file_changed: old_text.is_none_or(|old_text| old_text.bytes() != source.bytes()) }
 }
 
-pub(super) fn unneeded_comment(file: FileId, comment: Span) -> Finding {
+pub(super) fn unneeded_comment(file: FileId, comment: FileSpan) -> Finding {
     let details = Details {
         variant: Some(Variant::Expired),
         ..Details::new([(Argument::Rule, rule_id::GUARANTEE_LOST.into())])
@@ -94,10 +94,10 @@ pub(super) fn has_same_cause(finding: &Finding, loss: &Finding, has_line: bool) 
     }
 
     let related = finding.related.iter().filter(|related| related.file == loss.file);
-    let mut spans = related.map(|related| Some(related.span)).chain([finding.span]);
+    let mut spans = related.map(|related| Some(related.at.span)).chain([finding.span()]);
     let overlaps_loss =
-        |span: Span| loss.span.is_some_and(|lost| span.start < lost.end && lost.start < span.end);
-    let is_same_place = spans.any(|span| span == loss.span || span.is_some_and(overlaps_loss));
+        |span: Span| loss.span().is_some_and(|lost| span.start < lost.end && lost.start < span.end);
+    let is_same_place = spans.any(|span| span == loss.span() || span.is_some_and(overlaps_loss));
     // The loss of a deleted line is reported at its neighbour, which may have a comment about another guarantee.
     is_same_place && (has_line || names.iter().any(|name| decides_same_guarantee(name, loss)))
 }

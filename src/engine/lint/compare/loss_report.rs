@@ -26,7 +26,7 @@ use crate::{
     base::{
         rule_id,
         sort::{group_by_key, sorted_unique},
-        source::{Source, Span},
+        source::{FileSpan, Source, Span},
         version::VersionSet,
     },
     engine::lint::{
@@ -198,7 +198,7 @@ impl<'a> LossReport<'a> {
         });
         about_key
             .min_by_key(|finding| (finding.shortfall.is_none(), finding.rule))
-            .map(|finding| (finding.file, finding.span))
+            .map(|finding| (finding.file, finding.span()))
     }
 
     /// Returns the first setting or statement from a line on, or else the last one before. A comment can go above it.
@@ -251,9 +251,14 @@ impl<'a> LossReport<'a> {
     }
 
     /// Adds a `not-checked` finding, unless another client or `--fail-on-unchecked` gave the same one.
+    /// Returns the place of a span in a file of the report.
+    pub(super) fn place(&self, file: FileId, span: Option<Span>) -> Option<FileSpan> {
+        Some(self.source(file).at(span?))
+    }
+
     pub(super) fn add_gap(&mut self, file: FileId, span: Option<Span>, reason: String) {
         let details = Details::new([(Argument::Fault, reason)]);
-        let finding = engine_finding(FileRule::NotChecked, file, span, &details);
+        let finding = engine_finding(FileRule::NotChecked, file, self.place(file, span), &details);
         if self.all_findings().all(|earlier| earlier.message != finding.message) {
             self.push(Finding { clients: self.releases_of(file), ..finding }, None);
         }
@@ -273,14 +278,14 @@ impl<'a> LossReport<'a> {
         let file = self.pass.run.report.file(finding.file);
         if file.allows_comments {
             finding.advice.exception =
-                Some(suppress::describe_comment(file.parsed.document(), finding.span, &[finding.rule]));
+                Some(suppress::describe_comment(file.parsed.document(), finding.span(), &[finding.rule]));
         }
         self.add_with_own_help(finding, rows);
     }
 
     /// Adds a finding about `rows` whose help already says how to accept it.
     pub(super) fn add_with_own_help(&mut self, finding: Finding, rows: &[&ListedClient]) {
-        if let Some(span) = finding.span
+        if let Some(span) = finding.span()
             && finding.rule == rule_id::GUARANTEE_LOST
         {
             self.lines.insert((finding.file, self.source(finding.file).line_at(span.start)));
@@ -313,7 +318,9 @@ impl<'a> LossReport<'a> {
             let expired =
                 expired_comments(file.source(), suppress::loss_comments(file.document()), old, &removed);
             if expired.is_file_changed {
-                losses.extend(expired.comments.iter().map(|span| (unneeded_comment(id, *span), None)));
+                losses.extend(
+                    expired.comments.iter().map(|span| (unneeded_comment(id, file.source().at(*span)), None)),
+                );
             }
 
             let notice = |loss: &Finding| {

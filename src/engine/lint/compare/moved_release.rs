@@ -91,7 +91,7 @@ impl MovedRelease {
         let finding = Finding {
             roles: vec![now.role.unwrap_or(Role::Shared)],
             clients: now.releases,
-            ..bare_finding(rule, file, span, &details)
+            ..bare_finding(rule, file, report.place(file, span), &details)
         };
         report.add(finding, &[&now]);
     }

@@ -13,10 +13,9 @@ use crate::{
     },
     base::{
         sort::sorted_unique,
-        source::{Source, normalize_path},
+        source::{FileSpan, Source, normalize_path},
         stage::Stage,
     },
-    input::client::FileSpan,
 };
 
 pub(super) struct OldFiles<'a> {

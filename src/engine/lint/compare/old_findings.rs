@@ -172,7 +172,7 @@ fn path_of<'a>(finding: &Finding, pass: &'a Pass) -> &'a str {
 /// Returns the text of a finding's line.
 fn reported_line(finding: &Finding, pass: &Pass) -> Option<String> {
     let source = pass.run.report.file(finding.file).source();
-    Some(source.text(source.whole_line(finding.span?.start)).trim().into())
+    Some(source.text(source.whole_line(finding.span()?.start)).trim().into())
 }
 
 /// The client or service in which a mistake was found.

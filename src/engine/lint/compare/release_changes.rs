@@ -4,13 +4,12 @@ use std::collections::HashMap;
 
 use super::changed_lines::ChangedLines;
 use crate::{
-    analysis::{finding::Finding, report::Report, rows::ListedClient, rule::File},
+    analysis::{finding::Finding, rows::ListedClient, rule::File},
     base::version::VersionSet,
     engine::lint::{
         pass::run::{Pass, Run},
         rules::context::{ClientFindings, Context},
     },
-    input::client::FileSpan,
 };
 
 /// Describes how the release of a client changed, with the build file or the assumption behind the new one.
@@ -49,7 +48,7 @@ pub(super) fn findings_of_new_releases(
         let subject = finding.subject.as_deref();
         let mut clients = subject.into_iter().flat_map(|subject| &subject.clients);
         let Some(([before, now], change)) = clients.find_map(|client| changes.get(client)) else { continue };
-        if has_new_line(finding, report, lines) {
+        if has_new_line(finding, lines) {
             continue;
         }
 
@@ -84,9 +83,6 @@ impl<'a> ReleaseTrials<'a> {
     }
 }
 
-fn has_new_line(finding: &Finding, report: &Report, lines: &ChangedLines<'_>) -> bool {
-    let related = finding.related.iter().map(|related| (related.file, related.span));
-    let mut places = related.chain(finding.span.map(|span| (finding.file, span)));
-
-    places.any(|(file, span)| lines.is_new(&FileSpan { source: report.file(file).source().clone(), span }))
+fn has_new_line(finding: &Finding, lines: &ChangedLines<'_>) -> bool {
+    finding.related.iter().map(|related| &related.at).chain(&finding.at).any(|at| lines.is_new(at))
 }

@@ -9,7 +9,8 @@ use crate::{
         ListedGuarantee,
         deciding_lines::{STREAMS_SWITCH, SettingLine, WeakLine},
     },
-    input::{client::FileSpan, layout::is_source_code},
+    base::source::FileSpan,
+    input::layout::is_source_code,
     kafka::{DeliveryGuarantee, KeyId, key},
 };
 

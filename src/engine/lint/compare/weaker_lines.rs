@@ -4,12 +4,9 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::{changed_files::ChangedFile, line_users::LineUsers};
 use crate::{
-    base::source::{Source, Span},
-    input::{
-        client::FileSpan,
-        evidence::{
-            Evidence, SearchScope, Subject, has_client_prefix, mentions, search, strong_value, written_keys,
-        },
+    base::source::{FileSpan, Source, Span},
+    input::evidence::{
+        Evidence, SearchScope, Subject, has_client_prefix, mentions, search, strong_value, written_keys,
     },
     kafka::DeliveryGuarantee,
     model::resolve::take_known_matches,

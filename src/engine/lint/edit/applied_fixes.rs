@@ -33,7 +33,7 @@ impl AppliedFix {
         let secrets = secrets.file(finding.file);
         Some(Self {
             path: source.name().into(),
-            line: source.line_at(edit.span.start),
+            line: source.line_at(edit.at.span.start),
             edit: secrets.scrub(&fix.action).into_owned(),
             steps: fix.describe_steps().map(|step| secrets.scrub(&step).into_owned()).collect(),
         })

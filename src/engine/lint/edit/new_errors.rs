@@ -8,7 +8,6 @@ use crate::{
         report::Report,
     },
     base::source::Source,
-    input::client::SourceMap,
 };
 
 /// Finds the errors in `after` that are not in `before`. Returns a map from file name to rule id, which also
@@ -57,7 +56,7 @@ pub(crate) fn new_findings<'a>(
 
     let mut affected = direct.clone();
     for file in after.files.iter() {
-        let names = || file.parsed.source_map().into_iter().flat_map(SourceMap::sources).map(Source::name);
+        let names = || file.parsed.other_sources().iter().chain([file.source()]).map(Source::name);
         if let Some(rule) = names().find_map(|name| direct.get(name)) {
             affected.extend(names().map(|name| (name, *rule)));
         }

@@ -106,7 +106,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
     let mut copies = BTreeMap::<_, BTreeMap<_, _>>::new();
     for finding in report.findings.iter().filter(|finding| Rule::reports_requirement(finding.rule)) {
         let Some(line) =
-            finding.span.and_then(|span| report.file(finding.file).parsed.document().entry_at(span.start))
+            finding.span().and_then(|span| report.file(finding.file).parsed.document().entry_at(span.start))
         else {
             continue;
         };
@@ -140,7 +140,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
             let change = parsed
                 .document()
                 .with_entry(parsed.document().entries().last(), NewEntry { key, value, because: "" })?;
-            Some(Source::new(text.name(), apply_edits(&text, &[Edit::of(file, change)])?))
+            Some(Source::new(text.name(), apply_edits(&text, &[Edit::of(file, (text.clone(), change))])?))
         };
         let Some(after) = lines.values().try_fold(source.clone(), append) else { continue };
 
@@ -171,7 +171,7 @@ pub(super) fn findings_to_comment(report: &Report) -> Vec<Finding> {
         } else if !Rule::reports_requirement(finding.rule) {
             placed.extend(clients.into_iter().map(|(file, ..)| Finding {
                 file,
-                span: None,
+                at: None,
                 ..finding.clone()
             }));
         }

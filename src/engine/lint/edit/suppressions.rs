@@ -93,9 +93,9 @@ pub(crate) fn add_suppressions(
 
         // Plan again, for only the findings that the comments suppressed in the trial run.
         let verified = plan.edits;
-        let tried: HashSet<_> = verified.iter().map(|edit| edit.span).collect();
+        let tried: HashSet<_> = verified.iter().map(|edit| edit.at.span).collect();
         plan.edits = run.report.suppression_edits(plan.id, &plan.findings, reason);
-        plan.edits.retain(|edit| tried.contains(&edit.span));
+        plan.edits.retain(|edit| tried.contains(&edit.at.span));
 
         if count > 0 {
             let is_json = Path::new(source.name()).extension().is_some_and(|extension| extension == "json");
@@ -159,7 +159,7 @@ fn harmless_parts(file: &ParsedFile, edits: &[Edit]) -> Vec<Edit> {
 type FindingKey<'a> = (&'a str, &'static str, Option<usize>);
 
 fn finding_key<'a>(finding: &Finding, report: &'a Report) -> FindingKey<'a> {
-    (report.file(finding.file).source().name(), finding.rule, finding.span.map(|span| span.start))
+    (report.file(finding.file).source().name(), finding.rule, finding.span().map(|span| span.start))
 }
 
 impl Plan<'_> {
@@ -171,14 +171,15 @@ impl Plan<'_> {
     /// Removes from the plan the findings that are still reported after the comments are added, and returns them.
     fn take_unsuppressed_findings(&mut self, remaining: &HashSet<FindingKey<'_>>) -> Vec<Finding> {
         let source = self.parsed.source();
-        self.edits.sort_by_key(|edit| edit.span.start);
+        self.edits.sort_by_key(|edit| edit.at.span.start);
         let mut inserted = vec![0];
         for edit in &self.edits {
             inserted.push(inserted[inserted.len() - 1] + encode_edit_text(edit, source).len());
         }
-        let moved = |offset| offset + inserted[self.edits.partition_point(|edit| edit.span.start <= offset)];
+        let moved =
+            |offset| offset + inserted[self.edits.partition_point(|edit| edit.at.span.start <= offset)];
         let is_reported = |finding: &mut Finding| {
-            remaining.contains(&(source.name(), finding.rule, finding.span.map(|span| moved(span.start))))
+            remaining.contains(&(source.name(), finding.rule, finding.span().map(|span| moved(span.start))))
         };
         self.findings.extract_if(.., is_reported).collect()
     }

@@ -6,7 +6,7 @@
 use std::{collections::HashSet, path::Path, sync::Arc};
 
 use super::{
-    declared::stack::{finish_split_client, stack_files},
+    declared::stack::{link_overrides, stack_files},
     families::assign_families,
     loaded::LoadedFile,
 };
@@ -83,7 +83,7 @@ fn bases_of(file: &LoadedFile, lookup: &Lookup, cache: &Files) -> Option<Bases> 
     // A base may show that the client is not Java's.
     let assigned = assign_families(&whole.clone().into(), &file.task, lookup, cache);
     let mut client = assigned.as_ref().map_or(&whole, |assigned| &assigned.clients()[0]).layered()?.clone();
-    finish_split_client(&mut client, &whole);
+    link_overrides(&mut client.layers);
 
     Some(Bases {
         files: bases.iter().map(|base| base.source().clone()).collect(),

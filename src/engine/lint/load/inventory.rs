@@ -35,7 +35,7 @@ use crate::{
     },
     input::{
         assembly::{AssembledFile, Files},
-        client::{Client, ParsedFile, SourceMap},
+        client::{Client, ParsedFile},
         document::{Syntax, unparsed_document},
         overlays::{files_used_by, templates_filled_by},
         reader,
@@ -361,7 +361,7 @@ impl Inventory {
     pub(crate) fn dependents(&self) -> HashMap<usize, Vec<usize>> {
         let mut dependents: HashMap<usize, Vec<usize>> = HashMap::new();
         for (index, file) in self.files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
-            let sources = file.parsed.source_map().into_iter().flat_map(SourceMap::sources).skip(1);
+            let sources = file.parsed.other_sources().iter();
             for contributor in sources.filter_map(|source| self.index_of(source)) {
                 dependents.entry(contributor).or_default().push(index);
             }

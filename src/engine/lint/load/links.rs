@@ -5,14 +5,13 @@ use std::{collections::HashMap, sync::Arc};
 use super::loaded::{Interest, LoadedFile};
 use crate::{
     analysis::finding::ClientId,
-    base::source::Span,
+    base::source::{FileSpan, Span},
     engine::lint::request::{
         applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
         task::Task,
     },
     input::{
         assembly::WorkerLink,
-        client::FileSpan,
         document::{ClientMetadata, DeclaredReleases},
     },
     kafka::Role,

@@ -172,8 +172,8 @@ fn locate_gap(gap: &Gap, file: &LoadedFile, files: &Files) -> ClientIdentity {
 /// Returns the place in a part's own file that creates the client, or else its first setting there.
 fn first_span(part: &Client) -> Option<Span> {
     let site = part.layered().and_then(|client| client.site);
-    let mut spans = site.into_iter().chain(part.entries().map(|entry| entry.span()));
-    spans.find(|span| !span.is_empty() && part.locate(*span).0.name() == part.source().name())
+    let mut spans = site.into_iter().chain(part.entries().filter_map(|entry| entry.span_in_own_file()));
+    spans.find(|span| !span.is_empty())
 }
 
 fn active_profiles(part: &Client) -> &[String] {

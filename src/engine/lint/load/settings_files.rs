@@ -228,7 +228,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
     let mut in_code = HashMap::<_, Vec<&Finding>>::new();
     for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file.0) {
         if client_in_code(id.client(files)).is_some() {
-            in_code.entry((finding.file, finding.rule, finding.span)).or_default().push(finding);
+            in_code.entry((finding.file, finding.rule, finding.span())).or_default().push(finding);
         }
     }
 
@@ -258,7 +258,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
         // The file's settings may be valid by themselves, although the client that loads them fails to start.
         let may_be_moot = finding.outcome == Outcome::WeakerGuarantee
             && readers.iter().any(|reader| failing.contains(reader));
-        if !may_be_moot && let Some(others) = in_code.get(&(finding.file, finding.rule, finding.span)) {
+        if !may_be_moot && let Some(others) = in_code.get(&(finding.file, finding.rule, finding.span())) {
             // Equal findings are merged later, which keeps the better help and fix.
             return others.iter().all(|other| other.message != finding.message)
                 && others

@@ -77,13 +77,12 @@ fn unknown_value_gaps(file: &ParsedFile) -> impl Iterator<Item = Gap> {
         DeliveryUse::RunTimeValue.includes(name)
     };
 
-    let name = file.source().name();
     let clients = file.clients().iter().filter(|client| client.is_part());
     let entries = clients.flat_map(Client::entries);
     let unknown = entries.filter(move |entry| entry.known_value().is_none() && decides_guarantee(entry.key));
-    unknown.map(move |entry| {
-        let (source, span) = entry.client().locate(entry.key_span);
-        Gap { span: (source.name() == name).then_some(span), ..Gap::unknown_value(entry.key) }
+    unknown.map(move |entry| Gap {
+        span: entry.is_in_own_file().then(|| entry.key_location().span),
+        ..Gap::unknown_value(entry.key)
     })
 }
 

@@ -8,7 +8,7 @@ use std::{
 use super::finding_settings::FindingSettings;
 use crate::{
     analysis::finding::{ClientId, Edit, Finding},
-    base::rule_id,
+    base::{rule_id, source::FileSpan},
     engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
     input::client::Client,
 };
@@ -166,12 +166,10 @@ impl Finding {
         }
 
         let changes_setting_of = |edit: &Edit, other: &LoadedFile| {
-            let source = files[edit.file.0].parsed.source();
-            let span = other.parsed.source_map().and_then(|map| map.global_span(source, edit.span));
-            let mut entries = other.parsed.parts().iter().flat_map(Client::entries);
-            span.is_some_and(|span| {
-                entries.any(|entry| entry.span().start < span.end && span.start < entry.span().end)
-            })
+            let FileSpan { source, span } = &edit.at;
+            let entries = other.parsed.parts().iter().flat_map(Client::entries);
+            let mut places = entries.map(|entry| entry.location()).filter(|at| at.is_in(source));
+            places.any(|at| at.span.start < span.end && span.start < at.span.end)
         };
         fix.safe = !fix.edits.iter().any(|edit| {
             let readers = dependents.get(&edit.file.0).into_iter().flatten().chain([&edit.file.0]);

@@ -219,7 +219,8 @@ fn patch_digests(finding: &Finding, files: &[LoadedFile], patch_gaps: &[Gap]) ->
         );
     }
     if finding.keys.is_empty() {
-        digests.extend(patch_gaps.iter().filter(|gap| gap.span == finding.span).filter_map(|gap| gap.digest));
+        digests
+            .extend(patch_gaps.iter().filter(|gap| gap.span == finding.span()).filter_map(|gap| gap.digest));
     }
     digests
 }

@@ -16,7 +16,7 @@ use crate::{
         finding::{ClientId, Finding, Related},
         rule::{Evaluation, Rule, rule},
     },
-    base::{rule_id, source::Span},
+    base::{rule_id, source::FileSpan},
     engine::{
         lint::{
             boundary::{BoundaryResults, compare_pipelines},
@@ -203,16 +203,20 @@ fn add_pipeline_results(findings: &mut Vec<Finding>, boundary: &mut BoundaryResu
 /// Adds the reader's line and the fix from a pipeline's finding. The older `finding` keeps its place, which may be the
 /// producer's line, because comments and baselines refer to it.
 fn add_reader_details(finding: &mut Finding, of_pipeline: &Finding) {
-    let Finding { file, span, fix, .. } = of_pipeline;
+    let Finding { file, at, fix, .. } = of_pipeline;
 
-    let is_shown = |span: &Span| {
-        (finding.file, finding.span) == (*file, Some(*span))
-            || finding.related.iter().any(|related| (related.file, related.span) == (*file, *span))
+    let is_shown = |at: &FileSpan| {
+        (finding.file, finding.at.as_ref()) == (*file, Some(at))
+            || finding.related.iter().any(|related| (related.file, &related.at) == (*file, at))
     };
-    if let Some(span) = *span
-        && !is_shown(&span)
+    if let Some(at) = at
+        && !is_shown(at)
     {
-        finding.related.push(Related { file: *file, span, message: "reads aborted records".into() });
+        finding.related.push(Related {
+            file: *file,
+            at: at.clone(),
+            message: "reads aborted records".into(),
+        });
     }
 
     if finding.fix.is_none() && fix.is_some() {

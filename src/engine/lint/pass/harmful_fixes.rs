@@ -91,7 +91,7 @@ impl<'a> EditedFile<'a> {
 
     /// Returns the reason why an edit is harmful, or `None` if it is not.
     fn rejection_reason(&self, finding: &Finding, edit: &Edit, files: &Files) -> Option<&'static str> {
-        if self.anchors.affected_anchor_line(edit.span, &edit.text).is_some() {
+        if self.anchors.affected_anchor_line(edit.at.span, &edit.text).is_some() {
             Some("other keys use this YAML anchor")
         } else if self.is_referenced(finding, edit) {
             Some("another setting refers to this value")
@@ -112,11 +112,11 @@ impl<'a> EditedFile<'a> {
     fn is_referenced(&self, finding: &Finding, edit: &Edit) -> bool {
         // An insertion changes no existing entry, so its key is that of the finding.
         let entry =
-            if edit.span.is_empty() { None } else { self.parsed.document().entry_at(edit.span.start) };
+            if edit.at.span.is_empty() { None } else { self.parsed.document().entry_at(edit.at.span.start) };
         let key = entry.map(|entry| entry.raw_key()).or(finding.keys.first().map(String::as_str));
         let Some(key) = key else { return false };
 
-        let edited_spans = [edit.span, finding.span.unwrap_or(edit.span)];
+        let edited_spans = [edit.at.span, finding.span().unwrap_or(edit.at.span)];
         self.references.iter().any(|(name, references)| {
             let intended = if *name == self.parsed.source().name() { edited_spans.as_slice() } else { &[] };
             references.first_reference_to(key, intended).is_some()
@@ -129,10 +129,10 @@ impl<'a> EditedFile<'a> {
         if !edit.text.is_empty() || source.name() == STDIN || is_source_code(source.file_name()) {
             return false;
         }
-        let Some(entry) = self.parsed.document().entry_on(source.line_at(edit.span.start)) else {
+        let Some(entry) = self.parsed.document().entry_on(source.line_at(edit.at.span.start)) else {
             return false;
         };
-        let is_removed = edit.span.start <= entry.key_span.start && entry.key_span.end <= edit.span.end;
+        let is_removed = edit.at.span.start <= entry.key_span.start && entry.key_span.end <= edit.at.span.end;
         let is_last = self
             .parsed
             .document()
@@ -153,7 +153,7 @@ impl<'a> EditedFile<'a> {
         let name = key::TRANSACTION_TIMEOUT_MS.name();
         let number = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "").parse::<u64>().ok();
         let is_not_lower = || {
-            let old = number(&self.parsed.source().text(edit.span));
+            let old = number(&self.parsed.source().text(edit.at.span));
             old.is_some() && old <= number(&edit.text)
         };
         finding.rule != Rule::of(FileRule::TransactionTimeoutDoesNotFit).id

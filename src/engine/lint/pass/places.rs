@@ -5,31 +5,26 @@ use crate::{
         finding::{FileId, Finding, Related},
         suppress,
     },
-    base::source::Span,
+    base::source::{FileSpan, Span},
     engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
 };
 
-/// Moves a finding, its related locations and its edits from the client's file to the files that their spans
-/// point into.
+/// Moves a finding, its related locations and its edits from the client's file to the files that they are in.
 pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
-    let relocate_span = |file: &mut FileId, span: &mut Span| {
-        let (source, local) = inventory.files[file.0].parsed.locate(*span);
-        if local != *span
-            && let Some(index) = inventory.index_of(source)
-        {
+    let move_to = |file: &mut FileId, at: &FileSpan| {
+        if let Some(index) = inventory.index_of(&at.source) {
             *file = FileId(index);
-            *span = local;
         }
     };
 
-    if let Some(span) = &mut finding.span {
-        relocate_span(&mut finding.file, span);
+    if let Some(at) = &finding.at {
+        move_to(&mut finding.file, at);
     }
     for related in &mut finding.related {
-        relocate_span(&mut related.file, &mut related.span);
+        move_to(&mut related.file, &related.at);
     }
     for edit in finding.fix.iter_mut().flat_map(|fix| &mut fix.edits) {
-        relocate_span(&mut edit.file, &mut edit.span);
+        move_to(&mut edit.file, &edit.at);
     }
 }
 
@@ -41,8 +36,9 @@ pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Invent
         let file = FileId(index);
         let parsed = &inventory.files[index].parsed;
         let related = finding.related.iter().find(|related| related.file == file);
-        let span = if file == finding.file { finding.span } else { related.map(|related| related.span) };
-        let moved = vec![Finding { file, span, ..finding.clone() }];
+        let at =
+            if file == finding.file { finding.at.clone() } else { related.map(|related| related.at.clone()) };
+        let moved = vec![Finding { file, at, ..finding.clone() }];
         let (_, mut suppressed) = suppress::silence(parsed.document(), file, moved);
         suppressed.pop()
     };
@@ -90,17 +86,18 @@ pub(super) fn move_to_override(finding: &mut Finding, inventory: &Inventory) {
         return;
     }
 
+    let source_of = |file: FileId| inventory.files[file.0].parsed.source();
     finding.related.push(Related {
         file: finding.file,
-        span: finding.span.unwrap_or(Span::at(0)),
+        at: finding.at.clone().unwrap_or_else(|| source_of(finding.file).at(Span::at(0))),
         message: "the client".into(),
     });
     finding.file = file;
     finding.relabel("may override the client");
 
     // The finding stays at the gap only if a comment suppresses it there.
-    finding.span = place.gap;
+    finding.at = place.gap.map(|span| source_of(file).at(span));
     if place.gap.is_none() || !is_suppressed(finding) {
-        finding.span = Some(place.span);
+        finding.at = Some(source_of(file).at(place.span));
     }
 }

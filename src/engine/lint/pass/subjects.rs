@@ -42,7 +42,7 @@ impl SubjectFinder {
     pub(super) fn subject_of(&mut self, finding: &Finding, files: &[LoadedFile]) -> Option<Subject> {
         let part = |id: &ClientId| id.client(files);
         let unread = files[finding.client.file].unread_clients.get()?;
-        let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
+        let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span());
         let first = unread.map_or(part(&finding.client).identity(), |(_, identity)| identity);
         let clients = finding.also_in.iter().map(|id| part(id).identity()).chain([first]).cloned().collect();
 
@@ -58,7 +58,7 @@ impl SubjectFinder {
 
     fn settings_of(&mut self, finding: &Finding, files: &[LoadedFile]) -> Vec<(String, MistakenValue)> {
         let client = files[finding.client.file].client(finding.client);
-        let flagged = finding.span.and_then(|span| files[finding.file.0].parsed.whole().entry_at(span.start));
+        let flagged = finding.at.as_ref().and_then(|at| files[finding.file.0].parsed.whole().entry_at(at));
         let mut digest = |value: &str| {
             let cached = self.digests.entry((value.as_ptr().addr(), value.len()));
             *cached.or_insert_with(|| FixedState::default().hash_one(value))
@@ -106,5 +106,5 @@ fn setting<'a>(
     let may_have_prefix = drops_prefix && KeyId::named(name).is_none();
     let unprefixed = if may_have_prefix { split_own_name(name) } else { None };
     let key = unprefixed.map_or(name, |(_, key)| key.name()).replace(['.', '-', '_'], "").to_lowercase();
-    (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.marked_value().trim()))
+    (key, entry.filter(|entry| entry.has_text()).map(|entry| entry.marked_value().trim()))
 }

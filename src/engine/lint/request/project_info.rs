@@ -13,14 +13,17 @@ use super::{
     walk::with_tracked_files,
 };
 use crate::{
-    base::sort::sorted_unique,
-    base::source::{Source, Span, file_name},
+    base::{
+        sort::sorted_unique,
+        source::{FileSpan, Source, Span, file_name},
+    },
     engine::lint::notices::NoNotices,
-    input::assembly::{ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, ProjectInfo},
-    input::client::FileSpan,
-    input::document::DeclaredReleases,
-    input::layout::is_in_test_environment,
-    input::overlays::varying_mention,
+    input::{
+        assembly::{ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, ProjectInfo},
+        document::DeclaredReleases,
+        layout::is_in_test_environment,
+        overlays::varying_mention,
+    },
     kafka::{KeyId, Role},
     txn_window::keys::PAUSE_KEYS,
     workspace::build_files::Detector,

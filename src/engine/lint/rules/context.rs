@@ -267,7 +267,9 @@ const MAX_USES: usize = 3;
 
 /// Adds "used here" locations to a finding whose setting is defined once and reused elsewhere in the file.
 pub(crate) fn add_use_locations(finding: &mut Finding, parsed: &ParsedFile) {
-    let uses = finding.span.map(|span| parsed.document().uses(span)).unwrap_or_default();
-    let related = |span| Related { file: finding.file, span, message: "used here".into() };
+    let Some(at) = finding.at.as_ref().filter(|at| at.is_in(parsed.source())) else { return };
+    let uses = parsed.document().uses(at.span);
+    let related =
+        |span| Related { file: finding.file, at: parsed.source().at(span), message: "used here".into() };
     finding.related.extend(uses.into_iter().take(MAX_USES).map(related));
 }

@@ -202,7 +202,12 @@ fn add_finding(
         keys: vec![unmatched.at.value.clone()],
         clients: applied.clients,
         label: Some("selects nothing".into()),
-        ..engine_finding(FileRule::RequirementNotProved, id, Some(unmatched.at.source_span()), &details)
+        ..engine_finding(
+            FileRule::RequirementNotProved,
+            id,
+            Some(source.at(unmatched.at.source_span())),
+            &details,
+        )
     };
 
     if !applied.selection.is_selected(&finding) {

@@ -82,19 +82,20 @@ pub(crate) fn check_requirements_and_gaps(
 
     // Report the clients and gaps that cannot be checked.
     let id = FileId(index);
+    let place_of = |gap: &Gap| gap.span.map(|span| file.parsed.source().at(span));
     let mut findings = hidden_by_role(file, id);
 
     for (gap, identity) in required_unread_clients(file) {
         let not_read = |requirement: &Arc<Requirement>| {
-            requirement.unverified_finding(id, gap, Some(unread_key(file, gap)))
+            requirement.unverified_finding(id, place_of(gap), gap, Some(unread_key(file, gap)))
         };
         let requirements = select_requirements(file, file.parsed.whole(), identity, inventory, lookup);
         findings.extend(requirements.iter().filter_map(not_read));
     }
     if fails_on_gaps {
         for gap in gaps_outside_tests(file) {
-            let details = Details::new([(Argument::Fault, gap.reason)]);
-            findings.push(engine_finding(FileRule::NotChecked, id, gap.span, &details));
+            let details = Details::new([(Argument::Fault, gap.reason.clone())]);
+            findings.push(engine_finding(FileRule::NotChecked, id, place_of(&gap), &details));
         }
     }
 

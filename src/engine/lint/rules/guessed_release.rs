@@ -11,7 +11,7 @@ use crate::{
         rule::{DowngradeReason, FileTarget, Options, check_each_client, definition::PolicyFlag, rule},
     },
     base::{
-        source::Span,
+        source::FileSpan,
         version::{Version, VersionSet, release},
     },
     input::client::{ParsedFile, ReleaseSource},
@@ -45,7 +45,7 @@ pub(super) fn downgrade_for_guessed_release(
     let problems =
         LazyCell::new(|| OtherProblems::new(check_each_client(&target.with_releases(compared), options)));
     let reported = LazyCell::new(|| {
-        let identities = findings.iter().map(|finding| (finding.client, finding.rule, finding.span));
+        let identities = findings.iter().map(|finding| (finding.client, finding.rule, finding.at.clone()));
         identities.collect::<HashSet<_>>()
     });
 
@@ -66,9 +66,9 @@ pub(super) fn downgrade_for_guessed_release(
         let starting = compared.difference(problems.releases_with_error(finding));
         let instead = |release| {
             let others = problems.about_same_settings(finding).filter(|other| {
-                other.span.is_some()
+                other.at.is_some()
                     && other.clients.contains(release)
-                    && !reported.contains(&(finding.client, other.rule, other.span))
+                    && !reported.contains(&(finding.client, other.rule, other.at.clone()))
             });
             others.max_by_key(|other| other.severity).map(|other| &other.message)
         };
@@ -145,8 +145,8 @@ fn newest_release_supporting_role(releases: VersionSet, finding: &Finding) -> Op
 /// The errors and warnings of a file on the compared releases.
 struct OtherProblems {
     all: Vec<Finding>,
-    /// The indices of the problems at each span, including those for which it is a related location.
-    by_span: HashMap<Option<Span>, Vec<usize>>,
+    /// The indices of the problems at each place, including those for which it is a related location.
+    by_place: HashMap<Option<FileSpan>, Vec<usize>>,
     /// The releases on which each client fails to start, by its id and role.
     failing: HashMap<(ClientId, Role), VersionSet>,
 }
@@ -155,11 +155,11 @@ impl OtherProblems {
     fn new(mut problems: Vec<Finding>) -> Self {
         problems.retain(|finding| finding.severity > Severity::Info);
 
-        let mut by_span = HashMap::<_, Vec<_>>::new();
+        let mut by_place = HashMap::<_, Vec<_>>::new();
         let mut failing = HashMap::new();
         for (index, finding) in problems.iter().enumerate() {
-            for span in spans(finding) {
-                by_span.entry(span).or_default().push(index);
+            for at in places(finding) {
+                by_place.entry(at.cloned()).or_default().push(index);
             }
             if is_failure(finding) {
                 for role in &finding.roles {
@@ -168,11 +168,11 @@ impl OtherProblems {
                 }
             }
         }
-        Self { all: problems, by_span, failing }
+        Self { all: problems, by_place, failing }
     }
 
-    fn at(&self, span: Option<Span>) -> impl Iterator<Item = &Finding> {
-        self.by_span.get(&span).into_iter().flatten().map(|index| &self.all[*index])
+    fn at<'a>(&'a self, at: Option<&FileSpan>) -> impl Iterator<Item = &'a Finding> + use<'a> {
+        self.by_place.get(&at.cloned()).into_iter().flatten().map(|index| &self.all[*index])
     }
 
     /// Returns the problems of the same client that involve one of the finding's settings.
@@ -180,16 +180,15 @@ impl OtherProblems {
         let is_same_client = |other: &&Finding| {
             other.client == finding.client && other.roles.iter().any(|role| finding.roles.contains(role))
         };
-        spans(finding).flat_map(|span| self.at(span)).filter(is_same_client)
+        places(finding).flat_map(|at| self.at(at)).filter(is_same_client)
     }
 
     /// Returns the releases that have this error. If the error stops the client, this includes the releases on which
     /// another rule reports that the same settings stop it.
     fn releases_with_error(&self, error: &Finding) -> VersionSet {
-        let same = self.at(error.span).filter(|other| {
+        let same = self.at(error.at.as_ref()).filter(|other| {
             other.severity == Severity::Error
-                && (other.rule, other.span, other.keys.first())
-                    == (error.rule, error.span, error.keys.first())
+                && (other.rule, &other.at, other.keys.first()) == (error.rule, &error.at, error.keys.first())
         });
         let failures = self.about_same_settings(error).filter(|other| is_failure(error) && is_failure(other));
         same.chain(failures).map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
@@ -203,16 +202,17 @@ impl OtherProblems {
 
     /// Returns the releases on which any of the finding's settings has an error or warning.
     fn releases_with_setting_problems(&self, finding: &Finding) -> VersionSet {
-        let problems = spans(finding).flat_map(|span| self.at(span).filter(move |other| other.span == span));
+        let problems =
+            places(finding).flat_map(|at| self.at(at).filter(move |other| other.at.as_ref() == at));
         problems.map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
     }
 }
 
-fn spans(finding: &Finding) -> impl Iterator<Item = Option<Span>> {
-    finding.related.iter().map(|related| Some(related.span)).chain([finding.span])
+fn places(finding: &Finding) -> impl Iterator<Item = Option<&FileSpan>> {
+    finding.related.iter().map(|related| Some(&related.at)).chain([finding.at.as_ref()])
 }
 
 /// Whether the part of the file that contains a finding declares its release.
 fn declares_release(file: &ParsedFile, finding: &Finding) -> bool {
-    finding.span.and_then(|span| file.part_at(span.start)).unwrap_or(file.whole()).release().is_some()
+    finding.at.as_ref().and_then(|at| file.part_at(at)).unwrap_or(file.whole()).release().is_some()
 }

@@ -9,7 +9,7 @@ use crate::{
         rows::Requirement,
     },
     base::{
-        source::{Source, normalize_path},
+        source::{FileSpan, Source, normalize_path},
         version::{Family, VersionSet},
     },
     engine::lint::{
@@ -47,13 +47,13 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<Finding> {
     let parsed = &*file.parsed;
     let before = expected.map_or_else(|| classify(parsed), |role| classify_as(parsed, role, "")).roles();
     let now = file.classification.roles();
-    let span = parsed.document().entries().next().map(|entry| entry.span());
+    let first = parsed.document().entries().next().map(FileSpan::from);
     let requirements = outer.requirements_of(path, Some(file.parts()[0].identity().service_name()));
 
     let hidden = requirements.iter().filter_map(|requirement| {
         let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;
         let reason = format!("{} changes its role from `{lost}`", applied.project.layers[0].shown);
-        let finding = requirement.unverified_finding(id, &Gap { span, role: Some(lost), ..Gap::new(GapKind::ROLE, "changed roles", reason) }, None)?;
+        let finding = requirement.unverified_finding(id, first.clone(), &Gap { role: Some(lost), ..Gap::new(GapKind::ROLE, "changed roles", reason) }, None)?;
         let help = "give the file the same `role` in the nested ackward.toml and in the one that has the requirement";
         Some(Finding { advice: Advice::new(help), ..finding })
     });

@@ -7,7 +7,7 @@ use crate::{
         finding::Finding,
         rule::{DowngradeReason, KeyInModule},
     },
-    base::source::Source,
+    base::source::{FileSpan, Source},
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
@@ -28,9 +28,9 @@ pub(crate) fn stands_despite_lookups(
     client: &Client,
     files: &Files,
 ) -> bool {
-    let Some(span) = finding.span else { return true };
+    let Some(FileSpan { source, .. }) = &finding.at else { return true };
     let Some(key) = finding.key_that_code_may_read() else { return true };
-    let source = file.parsed.locate(span).0;
+
     if source.name() == STDIN || is_source_code(source.name()) {
         return true;
     }

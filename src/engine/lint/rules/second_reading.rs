@@ -10,7 +10,7 @@ use crate::{
     },
     base::{
         sort::group_by_key,
-        source::{Source, Span},
+        source::{FileSpan, Source},
         stage::Stage,
         text::join_and,
     },
@@ -71,17 +71,17 @@ fn is_delivery_mistake(finding: &Finding) -> bool {
     finding.severity > Severity::Info && is_about_delivery(finding)
 }
 
-/// Returns the finding's own span, and then the related ones.
-fn spans(finding: &Finding) -> impl Iterator<Item = Span> {
-    finding.span.into_iter().chain(finding.related.iter().map(|related| related.span))
+/// Returns the finding's own place, and then the related ones.
+fn places(finding: &Finding) -> impl Iterator<Item = &FileSpan> {
+    finding.at.iter().chain(finding.related.iter().map(|related| &related.at))
 }
 
-/// Turns a finding of a second reading into an inferred warning at `span`, without the places of that reading.
-fn infer_at(mut finding: Finding, span: Span, inference: Inference) -> Finding {
-    if finding.span != Some(span) {
+/// Turns a finding of a second reading into an inferred warning at `at`, without the places of that reading.
+fn infer_at(mut finding: Finding, at: FileSpan, inference: Inference) -> Finding {
+    if finding.at.as_ref() != Some(&at) {
         finding.relabel("causes this");
     }
-    finding.span = Some(span);
+    finding.at = Some(at);
     finding.related.clear();
 
     finding.downgrade(DowngradeReason::SecondReading);
@@ -107,13 +107,13 @@ fn compare_with_bases(findings: &mut Vec<Finding>, bases: &Bases, mut together: 
         .retain(|other| is_delivery_mistake(other) && !findings.iter().any(|alone| is_same(alone, other)));
     for finding in together {
         let lines = finding.keys.iter().filter_map(|key| bases.client().last(key));
-        let (inherited, own): (Vec<_>, Vec<_>) = lines.partition(|entry| bases.is_inherited(*entry));
+        let (own, inherited): (Vec<_>, Vec<_>) = lines.partition(ClientEntry::is_in_own_file);
         // A value that is right by itself, such as `acks=all`, is the least likely cause.
         let is_weak =
             |entry: &&ClientEntry<'_>| Weakening::of(entry.key, entry.marked_value().trim()).is_some();
         let Some(cause) = own.iter().find(is_weak).or(own.first()) else { continue };
 
-        let mut finding = infer_at(finding, cause.span(), Inference::UndeclaredBases);
+        let mut finding = infer_at(finding, cause.location(), Inference::UndeclaredBases);
         finding.advise(Clause::Note(describe_assumed_lines(&inherited, bases)));
         findings.push(finding);
     }
@@ -159,9 +159,9 @@ fn with_defaults(part: &Client, file: &ParsedFile, check: Check<'_>) -> Vec<Find
     let mut findings = check(&second);
     findings.retain_mut(|finding| {
         finding.fix = None;
-        move_spans(finding, &second, file);
+
         is_delivery_mistake(finding)
-            && spans(finding).any(|span| weak.iter().any(|(entry, _)| entry.span() == span))
+            && places(finding).any(|at| weak.iter().any(|(entry, _)| entry.location() == *at))
     });
     findings
 }
@@ -201,31 +201,17 @@ fn with_overrides(
     client.overrides.clear();
 
     let second = attach(file.with_parts(Vec::new()), vec![client]);
-    let span_of_override = |span: Span| {
-        let (found_in, local) = second.locate(span);
-        if found_in.name() != literals.source().name() {
-            return None;
-        }
-        file.source_map()?.global_span(source, lines[found_in.line_at(local.start) - 1].at.span)
-    };
+    let override_at = |at: &FileSpan| at.is_in(literals.source()).then(|| lines[at.line() - 1].at.clone());
 
     let mut findings = Vec::new();
     for mut finding in check(&second) {
-        let cause = spans(&finding).find_map(span_of_override);
-        if let Some(span) = cause
+        let cause = places(&finding).find_map(override_at);
+        if let Some(at) = cause
             && is_delivery_mistake(&finding)
         {
-            finding.span = finding.span.and_then(span_of_override);
-            findings.push(infer_at(finding, span, Inference::Override));
+            finding.at = finding.at.as_ref().and_then(override_at);
+            findings.push(infer_at(finding, at, Inference::Override));
         }
     }
     findings
-}
-
-/// Converts the spans of a finding from those of the document `from` to those of `to`, which has the same files.
-fn move_spans(finding: &mut Finding, from: &ParsedFile, to: &ParsedFile) {
-    for span in finding.span.iter_mut().chain(finding.related.iter_mut().map(|related| &mut related.span)) {
-        let (source, local) = from.locate(*span);
-        *span = to.source_map().and_then(|map| map.global_span(source, local)).unwrap_or(local);
-    }
 }

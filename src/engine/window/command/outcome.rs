@@ -39,7 +39,7 @@ impl Sizing {
 
         // If the help is to remove a line, the step names that line, which may not be the finding's.
         let removal = first.fix.as_ref().and_then(|fix| match &fix.edits[..] {
-            [edit] if edit.text.is_empty() && edit.file == first.file => Some(edit.span.start),
+            [edit] if edit.text.is_empty() && edit.file == first.file => Some(edit.at.span.start),
             _ => None,
         });
         let source = run.report.file(first.file).source();

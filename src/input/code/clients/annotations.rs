@@ -7,19 +7,19 @@ use memchr::memmem;
 pub(super) use super::comments::code_occurrences;
 use super::{documents::CodeDocuments, layers::value_of};
 use crate::{
-    base::source::{Source, Span},
-    input::application::versions_for,
-    input::client::{Caveat, Editable, FileSpan, LayerOrigin, LayerSetting, SettingLocation},
-    input::code::ir::{Annotation, Function, Passing},
-    input::code::{
-        constants::{LibraryConstant, constant},
-        ir::{Expr, ExprKind, LiteralValue, Operator},
-        module::Module,
-        site::{Constant, HOLE, KeyForm, Location, Write, WritePlace},
-        source_file::SourceFile,
+    base::source::{FileSpan, Source, Span},
+    input::{
+        application::versions_for,
+        client::{Caveat, Editable, LayerOrigin, LayerSetting, SettingLocation},
+        code::{
+            constants::{LibraryConstant, constant},
+            ir::{Annotation, Expr, ExprKind, Function, LiteralValue, Operator, Passing},
+            module::Module,
+            site::{Constant, HOLE, KeyForm, Location, Write, WritePlace},
+            source_file::SourceFile,
+        },
+        config_source::{Versions, audit::Audit},
     },
-    input::config_source::Versions,
-    input::config_source::audit::Audit,
 };
 
 /// The maximum depth of references between constants, which stops cycles.

@@ -2,14 +2,16 @@
 
 use super::annotations::{count_annotations, is_annotation_with, jvm_files_mentioning, unlisted_annotations};
 use crate::{
-    base::source::Span,
-    input::client::{Caveat, FileSpan},
-    input::code::{
-        ir::{ClassDef, Function, simple_name},
-        module::Module,
-        source_file::SourceFile,
+    base::source::{FileSpan, Span},
+    input::{
+        client::Caveat,
+        code::{
+            ir::{ClassDef, Function, simple_name},
+            module::Module,
+            source_file::SourceFile,
+        },
+        config_source::audit::Audit,
     },
-    input::config_source::audit::Audit,
 };
 
 /// The endings of the types that stand for work which is still running.

@@ -3,15 +3,18 @@
 use memchr::memmem;
 
 use crate::{
-    base::rule_id,
-    base::version::{Family, VersionSet},
-    input::client::{
-        ClientLayer, ClientLibrary, Explicit, FileSpan, LayerSetting, LayerValue, LayeredClient, Problem,
+    base::{
+        rule_id,
+        source::FileSpan,
+        version::{Family, VersionSet},
     },
-    input::code::{
-        bindings::{NESTED_KEY_MARK, SIZED_NUMBERS, TOPIC_SETTINGS},
-        site::{CodeClient, OpenReason, RuntimeType, Write},
-        target::Conversion,
+    input::{
+        client::{ClientLayer, ClientLibrary, Explicit, LayerSetting, LayerValue, LayeredClient, Problem},
+        code::{
+            bindings::{NESTED_KEY_MARK, SIZED_NUMBERS, TOPIC_SETTINGS},
+            site::{CodeClient, OpenReason, RuntimeType, Write},
+            target::Conversion,
+        },
     },
     kafka::{KeyId, Role},
 };

@@ -8,10 +8,10 @@ use foldhash::HashSet;
 
 use super::assembler::{module_clients, module_root};
 use crate::{
-    base::source::Source,
+    base::source::{FileSpan, Source},
     input::{
         assembly::Files,
-        client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
+        client::{LayerSetting, LayerValue, LayeredClient},
         code::{constants, module::Module, source_file::SourceFile},
         config_source::{is_application_file, known_text},
         document::GapKind,

@@ -6,33 +6,38 @@ use memchr::memmem;
 
 use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments, scan::ScannedFile};
 use crate::{
-    base::rule_id,
-    base::source::Span,
-    input::client::{
-        Editable, ExactlyOnceSink, FileSpan, FrameworkCommits, LayerOrigin, LayeredClient, Problem,
-        TransactionalIdPrefix,
+    base::{
+        rule_id,
+        source::{FileSpan, Span},
     },
-    input::code::{
-        module::Module,
-        site::{
-            CodeClient, ConfigStep, Constant, KeyForm, Location, MethodCall, OpenReason, Write, WritePlace,
+    input::{
+        client::{
+            Editable, ExactlyOnceSink, FrameworkCommits, LayerOrigin, LayeredClient, Problem,
+            TransactionalIdPrefix,
         },
-        target::Configuration,
-    },
-    input::document::Gap,
-    input::flink::{
-        cluster_options,
-        connector::{
-            COMMIT_ON_CHECKPOINTS, RestartDefaults, add_defaults, requires_transactional_id_prefix,
-            shaded_release,
+        code::{
+            module::Module,
+            site::{
+                CodeClient, ConfigStep, Constant, KeyForm, Location, MethodCall, OpenReason, Write,
+                WritePlace,
+            },
+            target::Configuration,
         },
-        legacy::{add_legacy_caveats, has_legacy_tables},
-        options::{JobOption, JobOptions, OptionValue},
-        script::SqlScript,
-        sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX, mark_run_time_choice},
-        table::SqlJob,
+        document::Gap,
+        flink::{
+            cluster_options,
+            connector::{
+                COMMIT_ON_CHECKPOINTS, RestartDefaults, add_defaults, requires_transactional_id_prefix,
+                shaded_release,
+            },
+            legacy::{add_legacy_caveats, has_legacy_tables},
+            options::{JobOption, JobOptions, OptionValue},
+            script::SqlScript,
+            sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX, mark_run_time_choice},
+            table::SqlJob,
+        },
+        layout::source_root,
     },
-    input::layout::source_root,
     kafka::Role,
 };
 

@@ -8,18 +8,23 @@ use super::{
     variation::Variations,
 };
 use crate::{
-    base::version::{Version, VersionSet, releases},
-    input::application::Scenario,
-    input::client::{
-        ClientLayer, Editable, Explicit, FileSpan, LayerOrigin, LayerSetting, LayerValue, SettingLocation,
-        UnreadSource,
+    base::{
+        source::FileSpan,
+        version::{Version, VersionSet, releases},
     },
-    input::code::{
-        jvm::{FLINK, KAFKA},
-        site::{CodeClient, ConfigStep, Constant, HOLE, KeyForm, OpenReason, RANDOM, RuntimeType, Write},
+    input::{
+        application::Scenario,
+        client::{
+            ClientLayer, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, SettingLocation,
+            UnreadSource,
+        },
+        code::{
+            jvm::{FLINK, KAFKA},
+            site::{CodeClient, ConfigStep, Constant, HOLE, KeyForm, OpenReason, RANDOM, RuntimeType, Write},
+        },
+        properties,
+        spring::TRANSACTION_PREFIX,
     },
-    input::properties,
-    input::spring::TRANSACTION_PREFIX,
     kafka::{Role, is_secret_key},
 };
 

@@ -3,15 +3,17 @@
 use std::{path::Path, sync::Arc};
 
 use crate::{
-    base::placeholder,
-    input::application::{Application, ModuleEnvironment, Scenario},
-    input::assembly::Files,
-    input::client::{FileSpan, LayerValue},
-    input::code::{
-        eval::Interpolated,
-        site::{HOLE, Location, RANDOM},
+    base::{placeholder, source::FileSpan},
+    input::{
+        application::{Application, ModuleEnvironment, Scenario},
+        assembly::Files,
+        client::LayerValue,
+        code::{
+            eval::Interpolated,
+            site::{HOLE, Location, RANDOM},
+        },
+        config_source::known_text,
     },
-    input::config_source::known_text,
 };
 
 /// A value that code reads from outside.

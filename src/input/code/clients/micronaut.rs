@@ -6,17 +6,19 @@ use super::annotations::{
 };
 use super::asynchronous::listener_caveats;
 use crate::{
-    base::source::Span,
-    input::client::{Caveat, FileSpan, LayerSetting},
-    input::code::{
-        ir::{Annotation, ClassDef, Expr, ExprKind, Function},
-        module::Module,
-        site::{HOLE, is_known},
-        source_file::SourceFile,
+    base::source::{FileSpan, Span},
+    input::{
+        client::{Caveat, LayerSetting},
+        code::{
+            ir::{Annotation, ClassDef, Expr, ExprKind, Function},
+            module::Module,
+            site::{HOLE, is_known},
+            source_file::SourceFile,
+        },
+        config_source::audit::MICRONAUT,
+        document::{ClientKind, UNKNOWN},
+        micronaut::AnnotatedClient,
     },
-    input::config_source::audit::MICRONAUT,
-    input::document::{ClientKind, UNKNOWN},
-    input::micronaut::AnnotatedClient,
 };
 
 /// Micronaut's client annotations, each with its client kind and its delivery-related members.

@@ -12,17 +12,19 @@ use super::{
     source_scopes::Scope,
 };
 use crate::{
-    base::{sort::sorted_unique, version::Family},
-    input::client::{ClientLibrary, FileSpan, LateCommit},
-    input::code::{
-        ir::{Expr, ExprKind, Name},
-        jvm::{KAFKA, VERTX},
-        module::Module,
-        site::{CodeClient, ConfigStep, Location, Write},
-        source_file::SourceFile,
-        target::ClientTarget,
+    base::{sort::sorted_unique, source::FileSpan, version::Family},
+    input::{
+        client::{ClientLibrary, LateCommit},
+        code::{
+            ir::{Expr, ExprKind, Name},
+            jvm::{KAFKA, VERTX},
+            module::Module,
+            site::{CodeClient, ConfigStep, Location, Write},
+            source_file::SourceFile,
+            target::ClientTarget,
+        },
+        layout::{module_of, source_root},
     },
-    input::layout::{module_of, source_root},
     kafka::Role,
 };
 

@@ -7,13 +7,18 @@ use std::collections::HashSet;
 
 use super::source_scopes::{Scope, is_same_variable};
 use crate::{
-    base::{source::Span, version::Family},
-    input::client::{FileSpan, LateCommit},
-    input::code::{
-        ir::{BREAK, Expr, ExprKind, LiteralValue, Operator, RETURN},
-        jvm::KAFKA,
-        site::CodeClient,
-        source_file::SourceFile,
+    base::{
+        source::{FileSpan, Span},
+        version::Family,
+    },
+    input::{
+        client::LateCommit,
+        code::{
+            ir::{BREAK, Expr, ExprKind, LiteralValue, Operator, RETURN},
+            jvm::KAFKA,
+            site::CodeClient,
+            source_file::SourceFile,
+        },
     },
     kafka::Role,
 };

@@ -2,14 +2,19 @@
 
 use super::libraries::preserves_value_types;
 use crate::{
-    base::rule_id,
-    base::sort::unique_in_order,
-    base::version::{VersionSet, releases},
-    input::client::{Correction, FileSpan, LayeredClient, Problem},
-    input::code::{
-        jvm::KAFKA,
-        site::{CodeClient, ConfigStep, KeyForm, RuntimeType, Write},
-        target::ClientTarget,
+    base::{
+        rule_id,
+        sort::unique_in_order,
+        source::FileSpan,
+        version::{VersionSet, releases},
+    },
+    input::{
+        client::{Correction, LayeredClient, Problem},
+        code::{
+            jvm::KAFKA,
+            site::{CodeClient, ConfigStep, KeyForm, RuntimeType, Write},
+            target::ClientTarget,
+        },
     },
     kafka::{self, KeyId, Role, Type},
 };

@@ -2,9 +2,11 @@
 
 use super::annotations::{code_occurrences, jvm_files_mentioning};
 use crate::{
-    base::source::Span,
-    input::client::{Caveat, FileSpan, LayeredClient},
-    input::code::{jvm::REACTOR, module::Module, site::CodeClient, source_file::SourceFile},
+    base::source::{FileSpan, Span},
+    input::{
+        client::{Caveat, LayeredClient},
+        code::{jvm::REACTOR, module::Module, site::CodeClient, source_file::SourceFile},
+    },
     kafka::Role,
 };
 

@@ -14,8 +14,11 @@ use std::sync::LazyLock;
 
 use super::{environment::Environment, names::relaxed_name};
 use crate::{
-    input::client::{Caveat, CaveatEffect, FileSpan},
-    input::config_source::framework::Versions,
+    base::source::FileSpan,
+    input::{
+        client::{Caveat, CaveatEffect},
+        config_source::framework::Versions,
+    },
     kafka::DeliveryGuarantee,
 };
 

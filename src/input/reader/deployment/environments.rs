@@ -13,15 +13,18 @@ use super::{
 };
 #[cfg(feature = "tree-sitter")]
 use crate::input::code;
-use crate::input::{
-    application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
-    assembly::{Assembly, Files},
-    client::{FileSpan, LayerSetting, LayeredClient},
-    config_source::EXTENSIONS,
-    container::{Deployment, report_shared_ids},
-    document::{ContainerId, Gap, GapKind},
-    layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
-    yaml,
+use crate::{
+    base::source::FileSpan,
+    input::{
+        application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
+        assembly::{Assembly, Files},
+        client::{LayerSetting, LayeredClient},
+        config_source::EXTENSIONS,
+        container::{Deployment, report_shared_ids},
+        document::{ContainerId, Gap, GapKind},
+        layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
+        yaml,
+    },
 };
 
 /// Returns the module whose clients a source file or a main resource may configure.

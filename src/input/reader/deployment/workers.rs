@@ -12,10 +12,14 @@ use super::{
     parse::deployment,
 };
 use crate::{
-    base::{source::Source, version::Version, vfs::FileKind},
+    base::{
+        source::{FileSpan, Source},
+        version::Version,
+        vfs::FileKind,
+    },
     input::{
         assembly::{Assembler, Assembly, Files, WorkerLink},
-        client::{Client, FileSpan},
+        client::Client,
         document::{ClientKind, Syntax},
         layout::{FileType, Walk, is_candidate, is_hidden},
     },

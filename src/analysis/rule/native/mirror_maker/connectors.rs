@@ -28,7 +28,8 @@ pub(in crate::analysis::rule) fn is_mirror(file: &RuleInput<'_>) -> bool {
 /// whatever target the connectors name.
 pub(in crate::analysis::rule) fn check_target_cluster(cx: &mut FileContext<'_>) {
     if let Some(span) = cx.file.client.container().and_then(|container| container.elsewhere) {
-        cx.report_absent(FileRule::MirrorAwayFromWorkers, "connectCluster").span(span);
+        let at = cx.file.client.source().at(span);
+        cx.report_absent(FileRule::MirrorAwayFromWorkers, "connectCluster").highlight(at);
     }
 }
 

@@ -46,7 +46,7 @@ impl<'a> Listed<'a> {
                 // Record the lines of the part's entries.
                 if part.is_part() {
                     for entry in part.entries() {
-                        let (source, span) = entry.client().locate(entry.key_span);
+                        let (source, span) = (entry.source(), entry.key_location().span);
                         listed.add_lines(source, span, is_client);
                         if client.is_some_and(LayeredClient::is_unattached) {
                             listed.unattached.insert((source.name(), source.line_at(span.start)));

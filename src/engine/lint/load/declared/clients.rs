@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use super::stack::{finish_split_client, remove_framework_keys, stack_files};
+use super::stack::{link_overrides, remove_framework_keys, stack_files};
 use crate::{
     base::{
         sort::sorted_unique,
@@ -131,7 +131,7 @@ impl ClientBuilder<'_> {
         }
 
         for client in &mut clients {
-            finish_split_client(client, &whole);
+            link_overrides(&mut client.layers);
             client.depends_on.extend(declared.sources().cloned());
             client.declared = Some(Arc::new(declared.clone()));
         }
@@ -141,7 +141,7 @@ impl ClientBuilder<'_> {
         let is_own = |name: &str| declared.own_files().any(|source| source.name() == name);
         let suits =
             |other: Option<Role>| role.and_then(Role::client).is_none() || other.is_none() || other == role;
-        gaps.retain(|gap| suits(gap.role) || gap.span.is_none_or(|span| is_own(whole.locate(span).0.name())));
+        gaps.retain(|gap| suits(gap.role) || gap.other_file.as_deref().is_none_or(is_own));
         clients.retain(|client| {
             client.has_whole_files
                 || client.settings().filter_map(LayerSetting::location).any(|at| is_own(at.source().name()))
@@ -154,8 +154,9 @@ impl ClientBuilder<'_> {
 
         // All gaps are listed under the last own file, so one from another file names that file instead of a line.
         for mut gap in gaps {
-            if let Some(span) = gap.span.take_if(|span| whole.locate(*span).1 != *span) {
-                gap.reason = format!("in {}, {}", whole.locate(span).0.name(), gap.reason);
+            if let Some(other_file) = gap.other_file.take() {
+                gap.span = None;
+                gap.reason = format!("in {other_file}, {}", gap.reason);
             }
             assembly.gaps.push((file.source().clone(), gap));
         }

@@ -36,12 +36,6 @@ pub(in super::super) fn stack_files<'a>(
     flatten_alone(&last.clone().into(), whole)
 }
 
-/// Links the overridden lines of a client that was split from `whole`, and keeps its site only in its own file.
-pub(in super::super) fn finish_split_client(client: &mut LayeredClient, whole: &Client) {
-    link_overrides(&mut client.layers);
-    client.site.take_if(|site| whole.locate(*site).1 != *site);
-}
-
 /// Leaves the keys of Spring and Quarkus to their framework, if the client has bare keys. They would otherwise decide
 /// its kind and its role.
 pub(super) fn remove_framework_keys(layers: &mut [ClientLayer]) {
@@ -57,7 +51,7 @@ pub(super) fn remove_framework_keys(layers: &mut [ClientLayer]) {
 
 /// Links each line to the one that it overrides in an earlier layer, because removing it would bring that value back. A
 /// line with a malformed escape is never overridden, because its file does not load.
-fn link_overrides(layers: &mut [ClientLayer]) {
+pub(in super::super) fn link_overrides(layers: &mut [ClientLayer]) {
     let mut earlier: HashMap<&str, Entry<'_>> = HashMap::new();
     for layer in layers {
         layer.settings.retain(|setting| earlier.get(&*setting.key).is_none_or(|entry| !entry.is_malformed));

@@ -13,14 +13,13 @@ use crate::{
     analysis::finding::ClientId,
     base::{
         sort::group_by_key,
-        source::{Source, Span},
+        source::{FileSpan, Source, Span},
     },
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
         client::{
-            Client, ClientLayer, FileSpan, LayerSetting, LayerValue, LayeredClient, Override, UnreadSource,
-            attach,
+            Client, ClientLayer, LayerSetting, LayerValue, LayeredClient, Override, UnreadSource, attach,
         },
         evidence::{Weakening, guarantee_key, literal},
         layout::is_source_code,
@@ -180,7 +179,7 @@ impl Overrides {
 /// Whether the rules already check a line, as a setting of the clients of its own file.
 fn is_setting_of_a_client(at: &FileSpan, files: &[LoadedFile]) -> bool {
     let own_file = files.iter().find(|file| file.parsed.source().name() == at.source.name());
-    own_file.is_some_and(|file| file.has_clients() && file.parsed.part_at(at.span.start).is_some())
+    own_file.is_some_and(|file| file.has_clients() && file.parsed.part_at(at).is_some())
 }
 
 /// Whether code constructs a client from nothing but its own literals.

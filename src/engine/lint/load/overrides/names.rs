@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     analysis::finding::ClientId,
-    base::source::{Source, Span, file_name},
+    base::source::{FileSpan, Source, Span, file_name},
     engine::lint::{
         load::loaded::{LoadedFile, layered_clients},
         request::rendering::renders::Renders,
@@ -23,7 +23,7 @@ use crate::{
     input::{
         application::config_repository_of,
         assembly::Files,
-        client::{ClientLayer, FileSpan, LayerSetting, LayeredClient},
+        client::{ClientLayer, LayerSetting, LayeredClient},
         config_source::is_application_file,
         evidence::{
             Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,

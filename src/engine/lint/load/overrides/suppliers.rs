@@ -2,10 +2,9 @@
 
 use super::effect::{Change, is_timeout};
 use crate::{
-    base::source::Span,
+    base::source::{FileSpan, Span},
     input::{
         assembly::Files,
-        client::FileSpan,
         evidence::{Weakening, literal, words},
         overlays::{charts_around, values_in},
         ownership::ProjectSearch,

@@ -11,7 +11,7 @@ use crate::{
     },
     base::{
         sort::{group_by_key, sorted_unique},
-        source::{Span, escaped},
+        source::{FileSpan, Span, escaped},
     },
     engine::lint::{
         load::{
@@ -42,19 +42,15 @@ struct RenderedSetting<'a> {
 }
 
 impl<'a> RenderedSetting<'a> {
-    /// Finds the setting at a span of a rendered file. Prefers the entry that `client` receives, and falls back to
+    /// Finds the setting at a place in a rendered file. Prefers the entry that `client` receives, and falls back to
     /// the file's own entry.
-    fn at(span: Span, configured: &'a Client, client: &'a Client, inventory: &'a Inventory) -> Option<Self> {
-        let file = inventory.renders.file(configured.source())?;
-        let received = client.entries().find(|entry| {
-            let (source, place) = client.locate(entry.span());
-            source.name() == file.source.name() && place.contains(span.start)
-        });
-        Some(Self { file, entry: received.or_else(|| configured.entry_at(span.start))? })
-    }
-
-    fn local(&self, span: Span) -> Span {
-        self.entry.client().locate(span).1
+    fn at(at: &FileSpan, client: &'a Client, inventory: &'a Inventory) -> Option<Self> {
+        let file = inventory.renders.file(&at.source)?;
+        let received = client
+            .entries()
+            .find(|entry| at.is_in(entry.source()) && entry.location().span.contains(at.span.start));
+        let in_file = || inventory.named(at.source.name())?.parsed.whole().entry_at(at);
+        Some(Self { file, entry: received.or_else(in_file)? })
     }
 
     fn is_public(&self) -> bool {
@@ -64,17 +60,17 @@ impl<'a> RenderedSetting<'a> {
 
     /// Returns the place in the project that decides the part of the setting at `span`: its key or its value.
     fn deciding_line(&self, span: Span, inventory: &Inventory) -> Option<(FileId, Span)> {
-        let key = self.local(self.entry.key_span);
+        let key = self.entry.key_location().span;
         let (path, span) = if key.cover(span) == key {
             self.find_key(|_| true)?
         } else {
-            self.file.deciding_line(self.local(self.entry.value_span))?
+            self.file.deciding_line(self.entry.value_location().span)?
         };
         Some((file_id(&path, inventory)?, span))
     }
 
     fn find_key(&self, is_searched: impl Fn(&Path) -> bool) -> Option<(PathBuf, Span)> {
-        let key = self.file.source.text(self.local(self.entry.key_span));
+        let key = self.file.source.text(self.entry.key_location().span);
         find_key(self.file, &key, is_searched)
     }
 
@@ -106,7 +102,7 @@ fn find_key(file: &RenderedFile, key: &str, is_searched: impl Fn(&Path) -> bool)
 
 /// Returns the place in the project of a reported setting that reaches no client, such as one that Strimzi drops.
 fn place_of_dropped(finding: &Finding, file: &RenderedFile, inventory: &Inventory) -> Option<(FileId, Span)> {
-    let span = finding.span?;
+    let span = finding.span()?;
     let text = file.source.text(span);
     let (key, value) = text.split_once([':', '=']).unwrap_or((&text, ""));
     if !finding.keys.iter().any(|reported| reported == key.trim_matches(['"', '\'', ' '])) {
@@ -160,9 +156,10 @@ pub(crate) fn move_finding(
 
     // Move the related locations, and drop those that remain in rendered text.
     finding.related.retain_mut(|related| {
-        let setting = RenderedSetting::at(related.span, parsed_of(related.file).whole(), part, inventory);
-        if let Some(place) = setting.and_then(|setting| locate(&setting, related.span)) {
-            (related.file, related.span) = place;
+        let setting = RenderedSetting::at(&related.at, part, inventory);
+        if let Some((file, span)) = setting.and_then(|setting| locate(&setting, related.at.span)) {
+            related.file = file;
+            related.at = parsed_of(file).source().at(span);
         }
         !is_rendered(related.file)
     });
@@ -173,18 +170,18 @@ pub(crate) fn move_finding(
     // Move the finding itself, and collect the other places at which a comment may suppress it.
     let mut comment_places = Vec::from_iter(environment.map(|file| (file.manifest().to_owned(), None)));
     if let Some(file) = inventory.renders.file(first.source()) {
-        let setting = finding.span.and_then(|span| RenderedSetting::at(span, first.whole(), part, inventory));
+        let setting = finding.at.as_ref().and_then(|at| RenderedSetting::at(at, part, inventory));
         let setting = setting.filter(|RenderedSetting { entry, .. }| {
             finding.keys.iter().any(|key| key == entry.raw_key() || key == entry.key)
         });
-        let place = match (&setting, finding.span) {
+        let place = match (&setting, finding.span()) {
             (Some(setting), Some(span)) => locate(setting, span),
             _ => place_of_dropped(finding, file, inventory),
         };
 
         if let Some((id, span)) = place {
             finding.file = id;
-            finding.span = Some(span);
+            finding.at = Some(parsed_of(id).source().at(span));
             // The label of such a requirement says that the key is not set.
             if finding.shortfall.as_ref().is_some_and(|facts| !facts.is_set) {
                 finding.label = None;
@@ -195,7 +192,7 @@ pub(crate) fn move_finding(
         }
 
         // A suppression comment in a base does not apply to a value that an overlay sets.
-        let is_at_base = || finding.span.is_none() && file_id(&file.base, inventory) == Some(finding.file);
+        let is_at_base = || finding.at.is_none() && file_id(&file.base, inventory) == Some(finding.file);
         if (file.render.unit.tool == Tool::Helm || is_at_base())
             && let Some(origin) = &file.origin
         {
@@ -229,7 +226,7 @@ fn move_to_manifest(
     };
     let base = if is_inherited { file_id(&file.base, inventory) } else { None };
     finding.file = base.or_else(|| file_id(file.manifest(), inventory)).unwrap_or(finding.file);
-    finding.span = None;
+    finding.at = None;
 
     if file.render.output.is_ok() {
         let text = setting.map(|setting| format!("`{}` ", setting.quote())).unwrap_or_default();
@@ -241,8 +238,10 @@ fn move_to_manifest(
 fn move_to_suppression(finding: &mut Finding, places: Vec<(PathBuf, Option<Span>)>, inventory: &Inventory) {
     let places = places.into_iter().filter_map(|(path, span)| Some((file_id(&path, inventory)?, span)));
     let suppressed = places.filter(|(file, _)| *file != finding.file).find_map(|(file, span)| {
-        let moved = vec![Finding { file, span, ..finding.clone() }];
-        silence(inventory.files[file.0].parsed.document(), file, moved).1.pop()
+        let document = inventory.files[file.0].parsed.document();
+        let moved =
+            vec![Finding { file, at: span.map(|span| document.source().at(span)), ..finding.clone() }];
+        silence(document, file, moved).1.pop()
     });
     if let Some(suppressed) = suppressed {
         *finding = suppressed.finding;
@@ -280,7 +279,7 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
         let is_wanted = if is_yes { renders.finds_lines_of_yes } else { renders.finds_deciding_lines };
         let loaded = if is_wanted { inventory.named(name) } else { None };
         let setting =
-            loaded.and_then(|loaded| RenderedSetting::at(*span, loaded.parsed.whole(), part, inventory));
+            loaded.and_then(|loaded| RenderedSetting::at(&loaded.parsed.source().at(*span), part, inventory));
         let line = setting.and_then(|setting| setting.deciding_line(*span, inventory)).map(|(id, span)| {
             let source = inventory.files[id.0].parsed.source();
             (source.name().to_owned(), span, source.line_at(span.start))

@@ -13,18 +13,22 @@ use super::annotations::{
     array_elements, code_occurrences, constant_text, jvm_files_mentioning, unlisted_annotations,
 };
 use crate::{
-    base::sort::sorted_unique,
-    base::source::Span,
-    input::client::{Caveat, ClientLayer, FileSpan, LayerSetting, LayeredClient},
-    input::code::{
-        ir::{Expr, ExprKind, Field, Function, Modifiers, Name, simple_name},
-        module::Module,
-        site::{CodeClient, Location, is_known},
-        source_file::SourceFile,
+    base::{
+        sort::sorted_unique,
+        source::{FileSpan, Span},
     },
-    input::config_source::{audit::SMALLRYE, is_for_other_role},
-    input::document::ClientKind,
-    input::quarkus::{DeclaredChannels, is_global_setting},
+    input::{
+        client::{Caveat, ClientLayer, LayerSetting, LayeredClient},
+        code::{
+            ir::{Expr, ExprKind, Field, Function, Modifiers, Name, simple_name},
+            module::Module,
+            site::{CodeClient, Location, is_known},
+            source_file::SourceFile,
+        },
+        config_source::{audit::SMALLRYE, is_for_other_role},
+        document::ClientKind,
+        quarkus::{DeclaredChannels, is_global_setting},
+    },
 };
 
 const STREAMS: &[&str] = &[

@@ -7,20 +7,24 @@ use super::{
     visibility::Surroundings,
 };
 use crate::{
-    base::rule_id,
-    base::source::Span,
-    input::application::{Application, Scenario},
-    input::assembly::WrittenDefault,
-    input::client::{FileSpan, LayeredClient, Problem},
-    input::code::{
-        clients::annotations::{code_occurrences, jvm_files_mentioning},
-        ir::{ClassDef, Field, Function},
-        module::Module,
-        site::Location,
-        source_file::SourceFile,
+    base::{
+        rule_id,
+        source::{FileSpan, Span},
     },
-    input::config_source::relaxed_name,
-    input::spring::ACK_MODE,
+    input::{
+        application::{Application, Scenario},
+        assembly::WrittenDefault,
+        client::{LayeredClient, Problem},
+        code::{
+            clients::annotations::{code_occurrences, jvm_files_mentioning},
+            ir::{ClassDef, Field, Function},
+            module::Module,
+            site::Location,
+            source_file::SourceFile,
+        },
+        config_source::relaxed_name,
+        spring::ACK_MODE,
+    },
 };
 
 const ACKNOWLEDGMENT: &str = "Acknowledgment";

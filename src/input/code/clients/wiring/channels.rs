@@ -4,16 +4,18 @@ use super::{
     bean_index::{Bean, BeanIndex},
     visibility::Surroundings,
 };
-use crate::input::{
-    client::FileSpan,
-    code::{
-        clients::annotations::{constant_text, jvm_files_mentioning},
-        ir::{Expr, ExprKind, simple_name},
-        site::is_known,
-        source_file::SourceFile,
+use crate::{
+    base::source::FileSpan,
+    input::{
+        code::{
+            clients::annotations::{constant_text, jvm_files_mentioning},
+            ir::{Expr, ExprKind, simple_name},
+            site::is_known,
+            source_file::SourceFile,
+        },
+        document::ClientKind,
+        spring::{FunctionBean, RequestedClients},
     },
-    document::ClientKind,
-    spring::{FunctionBean, RequestedClients},
 };
 
 const BRIDGES: [&str; 2] = ["StreamBridge", "StreamOperations"];

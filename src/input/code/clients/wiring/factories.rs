@@ -13,18 +13,22 @@ use super::{
     visibility::{Surroundings, main_classes, scanned_factory},
 };
 use crate::{
-    base::rule_id,
-    base::sort::sorted_unique,
-    base::source::Source,
-    input::client::{Correction, FileSpan, LayeredClient, Problem},
-    input::code::{
-        clients::libraries::client_kind_of,
-        jvm::SPRING,
-        site::{CodeClient, Location},
-        target::Configuration,
+    base::{
+        rule_id,
+        sort::sorted_unique,
+        source::{FileSpan, Source},
     },
-    input::document::ClientKind,
-    input::spring::RequestedClients,
+    input::{
+        client::{Correction, LayeredClient, Problem},
+        code::{
+            clients::libraries::client_kind_of,
+            jvm::SPRING,
+            site::{CodeClient, Location},
+            target::Configuration,
+        },
+        document::ClientKind,
+        spring::RequestedClients,
+    },
     kafka::Role,
 };
 

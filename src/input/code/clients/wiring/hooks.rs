@@ -11,20 +11,22 @@ use super::{
     selection::LISTENER,
 };
 use crate::{
-    base::source::Span,
-    input::application::Application,
-    input::client::{Caveat, ClientLayer, FileSpan, LayerSetting, LayeredClient},
-    input::code::{
-        clients::{
-            annotations::{count_annotations, fixed_setting, jvm_files_mentioning},
-            libraries::client_kind_of,
+    base::source::{FileSpan, Span},
+    input::{
+        application::Application,
+        client::{Caveat, ClientLayer, LayerSetting, LayeredClient},
+        code::{
+            clients::{
+                annotations::{count_annotations, fixed_setting, jvm_files_mentioning},
+                libraries::client_kind_of,
+            },
+            keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
+            site::{CodeClient, Location, Write},
         },
-        keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
-        site::{CodeClient, Location, Write},
+        config_source::{audit, is_for_other_role},
+        document::ClientKind::{self, Clients, Consumer, Producer, Streams},
+        spring::template_caveats,
     },
-    input::config_source::{audit, is_for_other_role},
-    input::document::ClientKind::{self, Clients, Consumer, Producer, Streams},
-    input::spring::template_caveats,
     kafka::DeliveryUse,
 };
 

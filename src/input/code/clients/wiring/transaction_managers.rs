@@ -9,17 +9,18 @@ use super::{
     visibility::APPLICATION,
 };
 use crate::{
-    base::rule_id,
-    base::version::releases,
-    input::application::Application,
-    input::client::{FileSpan, LayeredClient, Problem},
-    input::code::{
-        clients::annotations::jvm_files_mentioning,
-        ir::{Annotation, ClassDef, Expr, ExprKind, Function, Passing, simple_name},
-        module::Module,
+    base::{rule_id, source::FileSpan, version::releases},
+    input::{
+        application::Application,
+        client::{LayeredClient, Problem},
+        code::{
+            clients::annotations::jvm_files_mentioning,
+            ir::{Annotation, ClassDef, Expr, ExprKind, Function, Passing, simple_name},
+            module::Module,
+        },
+        layout::Dependency,
+        spring::{TRANSACTION_PREFIX, is_transaction_prefix},
     },
-    input::layout::Dependency,
-    input::spring::{TRANSACTION_PREFIX, is_transaction_prefix},
 };
 
 const TRANSACTIONAL: &str = "Transactional";

@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     analysis::finding::ClientId,
-    base::source::{Span, file_name},
+    base::source::{FileSpan, Span, file_name},
     engine::lint::{
         load::{
             loaded::{LoadedFile, layered_clients},
@@ -27,7 +27,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::{Client, FileSpan, Host},
+        client::{Client, Host},
         config_source::is_application_file,
         document::{Gap, GapKind},
         evidence::{Evidence, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash},
