@@ -6,10 +6,10 @@ use crate::{base::source::Span, kafka::Role};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct FileId(pub usize);
 
-/// Identifies a client by the indices of its loaded file and part.
+/// Identifies a client by the file that lists it, and its index there.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(crate) struct ClientId {
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// The index of the part, or 0 for a file without parts.
     pub(crate) part: usize,
 }

@@ -221,7 +221,10 @@ fn triggered_rules(file: &RuleInput<'_>, settings: &ClientSettings<'_>) -> RuleS
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::{finding::ClientId, rule::CheckTarget};
+    use crate::analysis::{
+        finding::{ClientId, FileId},
+        rule::CheckTarget,
+    };
     use crate::{
         analysis::rule::{BrokerFacts, rules},
         base::source::Source,
@@ -237,7 +240,7 @@ mod tests {
                 let classification = classify_as(&document, *role, "the example says so");
 
                 let options = Options { complete: example.complete, ..Options::default() };
-                let id = ClientId { file: 0, part: 0 };
+                let id = ClientId { file: FileId(0), part: 0 };
                 let client =
                     ClassifiedClient { id, client: document.whole(), classification: &classification };
                 let Some(input) = RuleInput::of(&CheckTarget::new(client, VersionSet::ALL), &options) else {

@@ -27,7 +27,7 @@ pub fn check_together(files: &[(File<'_>, VersionSet)], options: &Options) -> Ve
     let mut findings = check_group(&targets, options);
     for (file, _) in files {
         let clients = ConcernedClients::only(ClientPart { part: file.parsed.whole(), file: file.parsed });
-        for finding in findings.iter_mut().filter(|finding| finding.client.file == file.id.0) {
+        for finding in findings.iter_mut().filter(|finding| finding.client.file == file.id) {
             finding.name_remaining_steps(&clients);
         }
     }

@@ -122,7 +122,7 @@ impl<'a> RuleInput<'a> {
         };
 
         Some(Self {
-            id: FileId(subject.id.file),
+            id: subject.id.file,
             client_id: subject.id,
             client: configured,
             releases: target.releases,

@@ -33,7 +33,7 @@ impl<'a> File<'a> {
         let file = self.id.0;
         let clients = self.classification.zip_clients(self.parsed).enumerate();
         clients.map(move |(part, (client, classification))| ClassifiedClient {
-            id: ClientId { file, part },
+            id: ClientId { file: FileId(file), part },
             client,
             classification,
         })

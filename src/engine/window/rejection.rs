@@ -112,10 +112,8 @@ impl SavedClient<'_> {
         details.arguments.push((Argument::Value, describe_timeout(answer)));
         details.arguments.push((Argument::Accepted, describe_window(solution)));
         if let Some(edit) = edit {
-            let file = inventory.index_of(&edit.source);
-            details
-                .edits
-                .extend(file.map(|file| Edit::of(FileId(file), (edit.source.clone(), edit.change.clone()))));
+            let file = inventory.id_of(&edit.source);
+            details.edits.extend(file.map(|file| Edit::of(file, (edit.source.clone(), edit.change.clone()))));
             details.arguments.push((Argument::Meant, edit.timeout.format_assignment(answer.timeout_key)));
         }
         details
@@ -240,7 +238,7 @@ impl SavedClient<'_> {
             clients: releases,
             ..engine_finding(
                 rule,
-                FileId(file),
+                file,
                 span.map(|span| inventory.files[file].parsed.source().at(span)),
                 details,
             )
@@ -260,15 +258,13 @@ fn edits_of_limits(
     let mut by_file = BTreeMap::new();
     for limit in limits {
         for edit in plan.edits_raising(limit, query)? {
-            by_file.insert(inventory.index_of(&edit.before)?, edit);
+            by_file.insert(inventory.id_of(&edit.before)?, edit);
         }
     }
 
     let mut edits = Vec::new();
     for (file, edit) in by_file {
-        edits.extend(
-            edit.changes.iter().map(|change| Edit::of(FileId(file), (edit.before.clone(), change.clone()))),
-        );
+        edits.extend(edit.changes.iter().map(|change| Edit::of(file, (edit.before.clone(), change.clone()))));
     }
     Some(edits)
 }
@@ -277,16 +273,16 @@ fn edits_of_limits(
 fn first_error(answer: &Answer, inventory: &Inventory) -> Option<(&'static str, FileId)> {
     let error = answer.notes.iter().find(|note| note.severity == Severity::Error)?;
     let (path, _) = error.place.as_ref()?;
-    Some((error.rule?, FileId(inventory.index_named(path)?)))
+    Some((error.rule?, inventory.id_named(path)?))
 }
 
 /// Returns the line that sets the timeout, or else the one that makes the client transactional.
-fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(usize, Span)> {
+fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(FileId, Span)> {
     let owner = query.owner()?;
     let release = query.request.client;
     let entry_place = |entry: ClientEntry<'_>| {
         let FileSpan { source, span } = entry.location();
-        if span.is_empty() { None } else { Some((inventory.index_of(&source)?, span)) }
+        if span.is_empty() { None } else { Some((inventory.id_of(&source)?, span)) }
     };
 
     let worker = query.participants.iter().filter(|participant| participant.role == Role::ConnectWorker);
@@ -295,13 +291,13 @@ fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(
     let mut switches = TRANSACTION_SWITCHES.iter().filter_map(|key| owner.configured.last(key));
     let sink = || {
         let at = &ExactlyOnceSink::of(&owner.configured)?.guarantee;
-        Some((inventory.index_of(&at.source)?, at.span))
+        Some((inventory.id_of(&at.source)?, at.span))
     };
     let deciding = || {
         let mut guarantees = client.listed.guarantees.iter();
         let transactional = guarantees.find(|status| status.guarantee == DeliveryGuarantee::Transactional)?;
         let (path, span, _) = transactional.location.as_ref()?;
-        if span.is_empty() { None } else { Some((inventory.index_named(path)?, *span)) }
+        if span.is_empty() { None } else { Some((inventory.id_named(path)?, *span)) }
     };
 
     timeouts.find_map(entry_place).or_else(sink).or_else(|| switches.find_map(entry_place)).or_else(deciding)

@@ -167,8 +167,8 @@ impl ParsedFile {
     }
 
     /// Returns a copy with the selected parts, and the brokers that they connect to.
-    pub(crate) fn with_selected_parts(&self, selected: &[bool]) -> Self {
-        let mut kept: Vec<usize> = (0..self.parts.len()).filter(|index| selected[*index]).collect();
+    pub(crate) fn with_selected_parts(&self, is_selected: impl Fn(usize) -> bool) -> Self {
+        let mut kept: Vec<usize> = (0..self.parts.len()).filter(|index| is_selected(*index)).collect();
         kept.extend(kept.clone().iter().flat_map(|index| self.parts[*index].brokers()));
         let kept = sorted_unique(kept);
 

@@ -107,6 +107,11 @@ impl Classification {
         roles
     }
 
+    /// Returns the classification of the file's client at `index`.
+    pub(crate) fn of_client(&self, index: usize) -> &Self {
+        self.parts.get(index).unwrap_or(self)
+    }
+
     /// Pairs each client of the file with its classification.
     pub fn zip_clients<'a, 'f: 'a>(
         &'a self,

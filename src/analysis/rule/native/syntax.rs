@@ -14,7 +14,7 @@ use crate::{
     },
     base::source::Source,
     input::{
-        client::{Client, ClientEntry, Correction},
+        client::{ClientEntry, Correction},
         document::{SyntaxKind, SyntaxProblem, UNKNOWN},
         properties::is_jaas_word,
     },

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use super::rows::{Writer, WriterTest, clients_of};
 use crate::{
     analysis::{
-        finding::{Clause, ClientId, FileId, Finding, Related},
+        finding::{Clause, ClientId, Finding, Related},
         rows::{ListedClient, report_uncommitted_reads},
     },
     engine::lint::{
@@ -98,7 +98,7 @@ impl<'a> ReaderFindings<'a> {
         if configured.is_whole_file() && writer.row.inner.is_none() {
             finding.keys.extend(entry.map(|entry| entry.key.into()));
         }
-        let file = FileId(writer.id.file);
+        let file = writer.id.file;
         let at =
             entry.map(|entry| entry.location()).or_else(|| Some(configured.source().at(writer.row.span?)));
         let message =
@@ -140,10 +140,10 @@ impl<'a> ReaderFindings<'a> {
             let part = id.client(files);
             let Some(client) = part.layered().filter(|client| client.code.call.is_some()) else { continue };
             let layers = client.layers.iter().filter_map(|layer| layer.document.as_ref());
-            let loaded_files = layers.filter_map(|layer| self.inventory.index_of(layer.source()));
+            let loaded_files = layers.filter_map(|layer| self.inventory.id_of(layer.source()));
 
             for file in loaded_files.filter(|file| files[*file].plain_role(0).is_some()) {
-                let loaded = ClientId { file, part: 0 };
+                let loaded = ClientId { file: file, part: 0 };
                 let Some(in_file) = self.by_client.get(&loaded) else { continue };
                 let is_file_kept = in_file.severity >= in_code.severity;
                 repeats.push(if is_file_kept { *id } else { loaded });

@@ -8,7 +8,7 @@ use std::{
 use super::rows::clients_of;
 use crate::{
     analysis::{
-        finding::ClientId,
+        finding::{ClientId, FileId},
         rows::{ListedClient, merge_branches, rows_to_show},
     },
     engine::lint::{
@@ -48,13 +48,13 @@ impl<'a> MemberFiles<'a> {
 
         // A row is found through its clients. An unread row, which has no role, is found through its file.
         let mut by_client = HashMap::<ClientId, Vec<usize>>::new();
-        let mut unread_by_file = HashMap::<usize, Vec<usize>>::new();
+        let mut unread_by_file = HashMap::<FileId, Vec<usize>>::new();
         for (position, row) in rows.iter().enumerate() {
             for id in clients_of(row, inventory) {
                 by_client.entry(id).or_default().push(position);
             }
             if row.role.is_none()
-                && let Some(file) = inventory.index_named(&row.path)
+                && let Some(file) = inventory.id_named(&row.path)
             {
                 unread_by_file.entry(file).or_default().push(position);
             }
@@ -95,7 +95,7 @@ impl<'a> MemberFiles<'a> {
 }
 
 /// Lists the rows of some loaded files as a run over the whole project shows them.
-fn list_rows(files: BTreeSet<usize>, inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
+fn list_rows(files: BTreeSet<FileId>, inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
     let mut files: Vec<_> = files.into_iter().map(|index| &inventory.files[index]).collect();
     files.sort_by_key(|file| file.name());
     let rows = parallel::map(files, |file| merge_branches(list_every_client(file, context)));

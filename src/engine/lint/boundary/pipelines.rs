@@ -113,7 +113,7 @@ impl<'a> PipelineClients<'a> {
         let mut files = pipeline.files().filter_map(|(_, path)| members.file(path));
         let mut clients = producers.iter().chain(&readers).flat_map(|row| clients_of(row, inventory));
         let is_affected = files.any(|file| file.interest == Interest::Requested)
-            || clients.any(|id| inventory.files[id.file].affected[id.part]);
+            || clients.any(|id| inventory.files[id.file].is_affected(id.part));
         drop(clients);
 
         let mut writers: Vec<_> = producers.iter().filter_map(|row| writer_test.find_in(row)).collect();
@@ -131,7 +131,8 @@ impl<'a> PipelineClients<'a> {
         let mut clients: Vec<_> = by_window.flat_map(|writer| clients_of(writer.row, inventory)).collect();
 
         if file.plain_role(0).is_some() && self.writers.iter().any(|writer| writer.row.call.is_some()) {
-            clients.extend(inventory.index_of(file.parsed.source()).map(|file| ClientId { file, part: 0 }));
+            clients
+                .extend(inventory.id_of(file.parsed.source()).map(|file| ClientId { file: file, part: 0 }));
         }
         clients
     }

@@ -23,7 +23,7 @@ pub(super) fn clients_of<'a>(
 ) -> impl Iterator<Item = ClientId> + 'a {
     row.keys.iter().filter_map(|key| match key {
         ClientKey::Read { path, part, .. } | ClientKey::Undecided { path, part } => {
-            Some(ClientId { file: inventory.index_named(path)?, part: *part })
+            Some(ClientId { file: inventory.id_named(path)?, part: *part })
         }
         ClientKey::Unread { .. } => None,
     })

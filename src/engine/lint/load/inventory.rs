@@ -15,13 +15,13 @@ use super::{
     families,
     file_settings::NewFile,
     links,
-    loaded::{Interest, LoadedFile},
+    loaded::{Interest, LoadedFile, with_ids},
     overrides::find_named_overrides,
     parsing::{OpenedInput, ParseResult, ParsedInput, PendingInput},
     services,
 };
 use crate::{
-    analysis::finding::ClientId,
+    analysis::finding::{ClientId, FileId},
     base::{sort::sorted_unique, source::Source},
     engine::lint::{
         Error, Notices, parallel,
@@ -48,7 +48,7 @@ use crate::{
 /// The files of a run with their assembled clients.
 ///
 /// It contains the requested files and every file that shares a client with one, so that a client is complete
-/// whichever of its files was requested. Later steps refer to files by their index in `files`.
+/// whichever of its files was requested. A `FileId` is an index in `files`.
 pub(crate) struct Inventory {
     /// The loaded files. Files found by a directory search are omitted if they are unrelated to Kafka.
     pub(crate) files: Vec<LoadedFile>,
@@ -57,14 +57,14 @@ pub(crate) struct Inventory {
     /// Requested files that could not be read.
     pub(crate) errors: Vec<(Input, Error)>,
     pub(crate) cache: Files,
-    by_name: HashMap<String, usize>,
+    by_name: HashMap<String, FileId>,
     /// The names of the files that declared clients load.
     declared: HashSet<String>,
     /// The names of the files that code passes to a client as they are.
     loaded_by_code: HashSet<String>,
     pub(crate) renders: Arc<Renders>,
-    /// Under `--render`, the index of each file by its path.
-    pub(crate) render_inputs: HashMap<PathBuf, usize>,
+    /// Under `--render`, the id of each file by its path.
+    pub(crate) render_inputs: HashMap<PathBuf, FileId>,
 }
 
 impl Inventory {
@@ -100,7 +100,7 @@ impl Inventory {
         inventory.render_inputs =
             super::rendering::sources::add(&mut inventory.files, &inventory.renders, request, &files)?;
         let names = inventory.files.iter().map(|file| file.parsed.source().name().to_owned());
-        inventory.by_name.extend(names.zip(0..));
+        inventory.by_name.extend(names.zip((0..).map(FileId)));
 
         super::rendering::gaps::mark_ambiguous_workers(
             &mut inventory.files,
@@ -258,7 +258,7 @@ impl Inventory {
 
         let foreign = foreign
             .into_iter()
-            .filter_map(|(source, evidence)| Some((self.index_of(&source)?, evidence)))
+            .filter_map(|(source, evidence)| Some((self.id_of(&source)?, evidence)))
             .collect();
         let gaps = coverage::add_gaps(&mut self.files, &mut overrides, foreign, request, &self.cache);
         overrides.apply(&mut self.files, &gaps);
@@ -271,7 +271,7 @@ impl Inventory {
                 || !file.parsed.gaps().is_empty()
                 || named.contains(&self.cache.path(source));
             if is_needed {
-                self.by_name.insert(source.name().into(), self.files.len());
+                self.by_name.insert(source.name().into(), FileId(self.files.len()));
                 self.files.push(file);
             } else {
                 self.by_name.remove(source.name());
@@ -291,7 +291,7 @@ impl Inventory {
                 && paths.binary_search(&self.cache.path(file.parsed.source())).is_ok()
             {
                 file.interest = Interest::Requested;
-                file.affected.fill(true);
+                file.set_all_affected(true);
             }
         }
     }
@@ -305,7 +305,7 @@ impl Inventory {
     ) -> Result<(), Error> {
         let PendingInput { input, .. } = self.prepare_related_input(path.into(), None, request);
         let Ok(source) = self.cache.scan(path) else { return Ok(()) };
-        if self.index_of(&source).is_some() {
+        if self.id_of(&source).is_some() {
             return Ok(());
         }
 
@@ -345,11 +345,11 @@ impl Inventory {
             && !self.by_name.contains_key(&name)
     }
 
-    pub(crate) fn index_of(&self, source: &Source) -> Option<usize> {
-        self.index_named(source.name())
+    pub(crate) fn id_of(&self, source: &Source) -> Option<FileId> {
+        self.id_named(source.name())
     }
 
-    pub(crate) fn index_named(&self, name: &str) -> Option<usize> {
+    pub(crate) fn id_named(&self, name: &str) -> Option<FileId> {
         self.by_name.get(name).copied()
     }
 
@@ -358,20 +358,20 @@ impl Inventory {
     }
 
     /// Maps each file to the other files whose clients use its settings.
-    pub(crate) fn dependents(&self) -> HashMap<usize, Vec<usize>> {
-        let mut dependents: HashMap<usize, Vec<usize>> = HashMap::new();
-        for (index, file) in self.files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
+    pub(crate) fn dependents(&self) -> HashMap<FileId, Vec<FileId>> {
+        let mut dependents: HashMap<FileId, Vec<FileId>> = HashMap::new();
+        for (id, file) in with_ids(&self.files).filter(|(_, file)| file.has_clients()) {
             let sources = file.parsed.other_sources().iter();
-            for contributor in sources.filter_map(|source| self.index_of(source)) {
-                dependents.entry(contributor).or_default().push(index);
+            for contributor in sources.filter_map(|source| self.id_of(source)) {
+                dependents.entry(contributor).or_default().push(id);
             }
         }
 
         // A rendered file, and whatever uses it, also depends on the inputs that it replaces.
-        for (index, file) in self.files.iter().enumerate() {
+        for (id, file) in with_ids(&self.files) {
             let Some(rendered) = self.renders.file(file.parsed.source()) else { continue };
-            let readers: Vec<usize> =
-                dependents.get(&index).into_iter().flatten().copied().chain([index]).collect();
+            let readers: Vec<FileId> =
+                dependents.get(&id).into_iter().flatten().copied().chain([id]).collect();
             let inputs = rendered.render.inputs.iter().filter(|path| self.renders.replaced.contains(*path));
             for input in inputs.filter_map(|path| self.render_inputs.get(path)) {
                 dependents.entry(*input).or_default().extend(&readers);
@@ -464,11 +464,11 @@ impl Inventory {
             parsed = Arc::new(opened);
         }
 
-        self.by_name.insert(parsed.source().name().into(), self.files.len());
+        self.by_name.insert(parsed.source().name().into(), FileId(self.files.len()));
         let mut file =
             LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, parsed, classification) };
         file.is_declared = self.declared.contains(file.parsed.source().name());
-        file.affected.fill(is_requested);
+        file.set_all_affected(is_requested);
         self.files.push(file);
         Ok(())
     }
@@ -502,12 +502,15 @@ impl Inventory {
             let is_in_base = is_base(self.files[index].parsed.source());
             let is_requested = |source| {
                 is_base(source)
-                    || self.index_of(source).is_some_and(|at| self.files[at].interest == Interest::Requested)
+                    || self.id_of(source).is_some_and(|at| self.files[at].interest == Interest::Requested)
             };
             let clients = self.files[index].parts().iter().map(Client::layered);
-            let affected = clients
-                .map(|client| is_in_base || client.is_some_and(|client| client.sources().any(is_requested)));
-            self.files[index].affected = affected.collect();
+            let affected: Vec<bool> = clients
+                .map(|client| is_in_base || client.is_some_and(|client| client.sources().any(is_requested)))
+                .collect();
+            for (part, is_affected) in affected.into_iter().enumerate() {
+                self.files[index].set_affected(part, is_affected);
+            }
         }
     }
 }

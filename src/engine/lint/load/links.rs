@@ -2,9 +2,9 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use super::loaded::{Interest, LoadedFile};
+use super::loaded::{Interest, LoadedFile, with_ids};
 use crate::{
-    analysis::finding::ClientId,
+    analysis::finding::{ClientId, FileId},
     base::source::{FileSpan, Span},
     engine::lint::request::{
         applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
@@ -22,7 +22,7 @@ use crate::{
 pub(crate) fn resolve(
     links: &[WorkerLink],
     files: &mut [LoadedFile],
-    by_name: &HashMap<String, usize>,
+    by_name: &HashMap<String, FileId>,
 ) -> Vec<(ClientId, ClientId)> {
     if links.is_empty() {
         return Vec::new();
@@ -55,20 +55,21 @@ pub(crate) fn resolve(
 
     // A file that affects a worker also affects its connectors.
     for (connector, worker) in &pairs {
-        if files[worker.file].affected[worker.part] && files[connector.file].interest == Interest::Related {
-            files[connector.file].affected[connector.part] = true;
+        if files[worker.file].is_affected(worker.part) && files[connector.file].interest == Interest::Related
+        {
+            files[connector.file].set_affected(connector.part, true);
         }
     }
     pairs
 }
 
 /// The entries of all clients of one role, sorted by file and span.
-struct EntryIndex(Vec<(usize, Span, ClientId)>);
+struct EntryIndex(Vec<(FileId, Span, ClientId)>);
 
 impl EntryIndex {
-    fn of(role: Role, files: &[LoadedFile], by_name: &HashMap<String, usize>) -> Self {
+    fn of(role: Role, files: &[LoadedFile], by_name: &HashMap<String, FileId>) -> Self {
         let mut entries = Vec::new();
-        for (index, file) in files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
+        for (index, file) in with_ids(files).filter(|(_, file)| file.has_clients()) {
             let ids = (0..file.parts().len()).map(|part| ClientId { file: index, part });
             for id in ids.filter(|id| file.client(*id).classification.kind.role() == Some(role)) {
                 let anchors = file.part(id).entries().map(FileSpan::from);
@@ -79,7 +80,7 @@ impl EntryIndex {
         Self(entries)
     }
 
-    fn find(&self, file: usize, span: Span) -> Option<ClientId> {
+    fn find(&self, file: FileId, span: Span) -> Option<ClientId> {
         let next = self.0.partition_point(|(other, entry, _)| (*other, entry.end) <= (file, span.start));
         self.0
             .get(next)

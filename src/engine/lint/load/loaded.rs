@@ -1,7 +1,7 @@
 //! A file with its assembled clients.
 
 use std::{
-    collections::HashMap,
+    ops::{Index, IndexMut},
     path::PathBuf,
     sync::{Arc, OnceLock},
 };
@@ -34,20 +34,28 @@ pub(crate) struct LoadedFile {
     pub(crate) is_claimed: bool,
     /// Whether a client of a `[[properties]]` block loads the file.
     pub(crate) is_declared: bool,
-    /// For each client, whether a requested file affects it.
-    pub(crate) affected: Vec<bool>,
+    /// What the run knows about each client.
+    pub(super) states: Vec<ClientState>,
     /// The modules that the file's unclaimed settings name. Their requirements apply to its gaps.
     pub(crate) named_modules: Vec<PathBuf>,
     /// Whether the file as a whole only overrides or mentions the clients of other rows.
     pub(crate) is_mention: bool,
-    /// The client in code that a part only stands in for, by the index of that part.
-    pub(crate) real_clients: HashMap<usize, ClientId>,
+
     /// Whether an import in this file leaves the settings of a listed client open.
     pub(crate) opens_listed_client: bool,
     /// Whether the file's code has a broker's address, and its service has a row.
     pub(crate) is_in_listed_service: bool,
     /// The parts of the file that may hide a client. Set when the clients are assigned to services.
     pub(crate) unread_clients: OnceLock<Vec<(Gap, Arc<ClientIdentity>)>>,
+}
+
+/// The facts about a client that depend on the request and on the other files.
+#[derive(Clone)]
+pub(super) struct ClientState {
+    /// Whether a requested file affects the client.
+    is_affected: bool,
+    /// The client in code that this one only stands in for.
+    real_client: Option<ClientId>,
 }
 
 /// Which findings in a file are reported.
@@ -59,6 +67,34 @@ pub(crate) enum Interest {
     Related,
     /// No findings are reported.
     Excluded,
+}
+
+impl Index<FileId> for [LoadedFile] {
+    type Output = LoadedFile;
+
+    fn index(&self, id: FileId) -> &LoadedFile {
+        &self[id.0]
+    }
+}
+
+impl IndexMut<FileId> for [LoadedFile] {
+    fn index_mut(&mut self, id: FileId) -> &mut LoadedFile {
+        &mut self[id.0]
+    }
+}
+
+impl Index<FileId> for Vec<LoadedFile> {
+    type Output = LoadedFile;
+
+    fn index(&self, id: FileId) -> &LoadedFile {
+        &self[id.0]
+    }
+}
+
+impl IndexMut<FileId> for Vec<LoadedFile> {
+    fn index_mut(&mut self, id: FileId) -> &mut LoadedFile {
+        &mut self[id.0]
+    }
 }
 
 impl ClientId {
@@ -74,7 +110,7 @@ impl LoadedFile {
         file: Arc<ParsedFile>,
         classification: Classification,
     ) -> Self {
-        let affected = vec![true; file.parts().len().max(1)];
+        let states = vec![ClientState { is_affected: true, real_client: None }; file.clients().len()];
         Self {
             task,
             parsed: file,
@@ -82,14 +118,42 @@ impl LoadedFile {
             interest: Interest::Requested,
             is_claimed: false,
             is_declared: false,
-            affected,
+            states,
             named_modules: Vec::new(),
             is_mention: false,
-            real_clients: HashMap::new(),
+
             opens_listed_client: false,
             is_in_listed_service: false,
             unread_clients: OnceLock::new(),
         }
+    }
+
+    /// Whether a requested file affects the client at index `part`.
+    pub(crate) fn is_affected(&self, part: usize) -> bool {
+        self.states[part].is_affected
+    }
+
+    pub(crate) fn has_affected_client(&self) -> bool {
+        self.states.iter().any(|state| state.is_affected)
+    }
+
+    pub(crate) fn set_affected(&mut self, part: usize, is_affected: bool) {
+        self.states[part].is_affected = is_affected;
+    }
+
+    pub(crate) fn set_all_affected(&mut self, is_affected: bool) {
+        for state in &mut self.states {
+            state.is_affected = is_affected;
+        }
+    }
+
+    /// Returns the client in code that the client at index `part` only stands in for.
+    pub(crate) fn real_client(&self, part: usize) -> Option<ClientId> {
+        self.states[part].real_client
+    }
+
+    pub(crate) fn set_real_client(&mut self, part: usize, real: ClientId) {
+        self.states[part].real_client = Some(real);
     }
 
     /// Whether any client is listed under the file.
@@ -120,14 +184,14 @@ impl LoadedFile {
         &self.task.input.shown
     }
 
-    /// Returns the whole file as input for rules. `index` is its position among the loaded files.
-    pub(crate) fn rule_input(&self, index: usize) -> File<'_> {
-        File { id: FileId(index), parsed: &self.parsed, classification: &self.classification }
+    /// Returns the whole file as input for rules, under the id that it has among the loaded files.
+    pub(crate) fn rule_input(&self, id: FileId) -> File<'_> {
+        File { id, parsed: &self.parsed, classification: &self.classification }
     }
 
     /// Returns one of this file's clients as input for rules.
     pub(crate) fn client(&self, id: ClientId) -> ClassifiedClient<'_> {
-        let classification = self.classification.parts.get(id.part).unwrap_or(&self.classification);
+        let classification = self.classification.of_client(id.part);
         ClassifiedClient { id, client: self.part(id), classification }
     }
 
@@ -145,28 +209,33 @@ impl LoadedFile {
 
     /// Returns the role of a checked part that stands for whole plain files.
     pub(crate) fn plain_role(&self, part: usize) -> Option<Role> {
-        let classification = self.classification.parts.get(part).unwrap_or(&self.classification);
+        let classification = self.classification.of_client(part);
         let role = classification.kind.role()?;
         (self.parts()[part].is_whole_file() && self.is_checked()).then_some(role)
     }
 
     /// Like [`Self::plain_role`], but also for the plain properties file of another library than the Java client.
     pub(crate) fn role_in_any_library(&self, part: usize) -> Option<Role> {
-        let classification = self.classification.parts.get(part).unwrap_or(&self.classification);
+        let classification = self.classification.of_client(part);
         let role = classification.kind.role()?;
         (has_plain_files(&self.parts()[part]) && self.is_checked()).then_some(role)
     }
 }
 
+/// Iterates over the files with their ids.
+pub(crate) fn with_ids(files: &[LoadedFile]) -> impl Iterator<Item = (FileId, &LoadedFile)> + Clone {
+    (0..).map(FileId).zip(files)
+}
+
 /// Returns the clients that readers have assembled, and that a service creates outside its tests.
 pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (ClientId, &LayeredClient)> {
-    let files = files.iter().enumerate().filter(|(_, file)| {
+    let files = with_ids(files).filter(|(_, file)| {
         !file.parsed.parts().is_empty()
             && file.is_checked()
             && !file.task.is_test(&file.task.applied.project.here)
     });
     let parts = files.flat_map(|(file, loaded)| {
-        loaded.parts().iter().enumerate().map(move |(part, client)| (ClientId { file, part }, client))
+        loaded.parts().iter().enumerate().map(move |(part, client)| (ClientId { file: file, part }, client))
     });
     parts
         .filter_map(|(id, part)| Some((id, part.layered()?)))

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::loaded::LoadedFile;
+use super::loaded::{LoadedFile, with_ids};
 use crate::{
     analysis::finding::ClientId,
     base::{sort::sorted_unique, source::Source},
@@ -19,13 +19,13 @@ pub(crate) struct LoaderIndex<'a> {
 impl<'a> LoaderIndex<'a> {
     pub(crate) fn new(files: &'a [LoadedFile]) -> Self {
         let mut by_file = HashMap::<_, Vec<_>>::new();
-        for (file, loaded) in files.iter().enumerate().filter(|(_, loaded)| loaded.has_clients()) {
+        for (file, loaded) in with_ids(files).filter(|(_, loaded)| loaded.has_clients()) {
             for (part, client) in loaded.parts().iter().enumerate() {
                 let Some(layered) = client.layered().filter(|layered| layered.is_in_main_code()) else {
                     continue;
                 };
                 for name in sorted_unique(layered.whole_files().map(Source::name)) {
-                    by_file.entry(name).or_default().push(ClientId { file, part });
+                    by_file.entry(name).or_default().push(ClientId { file: file, part });
                 }
             }
         }

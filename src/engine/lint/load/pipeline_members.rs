@@ -6,10 +6,13 @@ use std::{
 };
 
 use super::{
-    inventory::Inventory, loaded::LoadedFile, real_clients::find_real_clients, services::owning_module,
+    inventory::Inventory,
+    loaded::{LoadedFile, with_ids},
+    real_clients::find_real_clients,
+    services::owning_module,
 };
 use crate::{
-    analysis::finding::ClientId,
+    analysis::finding::{ClientId, FileId},
     base::source::file_name,
     input::{
         client::{LayeredClient, Listener},
@@ -23,11 +26,11 @@ use crate::{
 pub(crate) struct Selection {
     pub(crate) clients: BTreeSet<ClientId>,
     /// The files whose unread clients it stands for.
-    pub(crate) with_gaps: BTreeSet<usize>,
+    pub(crate) with_gaps: BTreeSet<FileId>,
 }
 
 impl Selection {
-    pub(crate) fn listing_files(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn listing_files(&self) -> impl Iterator<Item = FileId> {
         self.clients.iter().map(|id| id.file).chain(self.with_gaps.iter().copied())
     }
 }
@@ -35,7 +38,7 @@ impl Selection {
 /// Looks up the loaded clients by file, module and service. All paths are absolute.
 pub(crate) struct ClientIndex<'a> {
     inventory: &'a Inventory,
-    files: HashMap<PathBuf, usize>,
+    files: HashMap<PathBuf, FileId>,
     /// The clients that each file contributes to.
     by_contributor: HashMap<PathBuf, Vec<ClientId>>,
     /// The services of the clients that are listed in each module.
@@ -58,8 +61,8 @@ impl<'a> ClientIndex<'a> {
             workers_with_connectors: links.iter().map(|(_, worker)| *worker).collect(),
         };
 
-        for (position, file) in files.iter().enumerate() {
-            index.add_file(position, file);
+        for (file_id, file) in with_ids(files) {
+            index.add_file(file_id, file);
         }
         for (connector, worker) in links {
             index.add_contributors(*worker, *connector);
@@ -67,13 +70,13 @@ impl<'a> ClientIndex<'a> {
         index
     }
 
-    fn add_file(&mut self, position: usize, file: &'a LoadedFile) {
+    fn add_file(&mut self, file_id: FileId, file: &'a LoadedFile) {
         let path = self.inventory.cache.path(file.parsed.source());
         let mut services = BTreeSet::new();
 
         if file.has_clients() {
             for (part, client) in file.parts().iter().enumerate() {
-                let id = ClientId { file: position, part };
+                let id = ClientId { file: file_id, part };
                 let service = &*client.identity().service;
                 self.add_contributors(id, id);
                 self.by_service.entry(service).or_default().clients.insert(id);
@@ -81,7 +84,7 @@ impl<'a> ClientIndex<'a> {
             }
         }
         for (_, identity) in file.unread_clients.get().into_iter().flatten() {
-            self.by_service.entry(&identity.service).or_default().with_gaps.insert(position);
+            self.by_service.entry(&identity.service).or_default().with_gaps.insert(file_id);
             services.insert(&identity.service);
         }
 
@@ -90,7 +93,7 @@ impl<'a> ClientIndex<'a> {
         {
             self.services.entry(module).or_default().extend(services);
         }
-        self.files.insert(path, position);
+        self.files.insert(path, file_id);
     }
 
     /// Records that the files of `configuration` contribute to `client`. The two differ for a connector's worker.
@@ -107,15 +110,15 @@ impl<'a> ClientIndex<'a> {
     }
 
     pub(crate) fn file(&self, path: &Path) -> Option<&'a LoadedFile> {
-        self.files.get(path).map(|position| &self.inventory.files[*position])
+        self.files.get(path).map(|file_id| &self.inventory.files[*file_id])
     }
 
     /// Returns the clients that a pipeline means if it lists a file.
     pub(crate) fn select(&self, path: &Path) -> Selection {
-        let Some(&position) = self.files.get(path) else { return Selection::default() };
-        let file = &self.inventory.files[position];
+        let Some(&file_id) = self.files.get(path) else { return Selection::default() };
+        let file = &self.inventory.files[file_id];
         let mut selection = Selection::default();
-        selection.with_gaps.insert(position);
+        selection.with_gaps.insert(file_id);
 
         let is_plain = file.is_declared || file.standalone_role().is_some();
         if is_application_file(file_name(path)) && !is_plain {

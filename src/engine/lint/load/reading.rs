@@ -9,7 +9,7 @@ use super::{
     skipped::{not_checked_entries, report_limits},
 };
 use crate::{
-    analysis::report::NotChecked,
+    analysis::{finding::FileId, report::NotChecked},
     base::{
         version::VersionSet,
         vfs::{Disk, FileSystem},
@@ -120,11 +120,11 @@ fn load(request: &FileRequest, keeps_all_parts: bool, notices: &mut dyn Notices)
     let dependents = inventory.dependents();
 
     let mut documents = Vec::new();
-    for (index, file) in inventory.files.into_iter().enumerate() {
+    for (id, file) in (0..).map(FileId).zip(inventory.files) {
         match file.interest {
             Interest::Requested => {
                 let is_layer =
-                    dependents.contains_key(&index) || (file.is_claimed && file.classification.is_checked());
+                    dependents.contains_key(&id) || (file.is_claimed && file.classification.is_checked());
                 let is_layer_only = is_layer && !file.has_clients();
                 let is_claimed_but_unrelated = file.is_claimed
                     && file.classification.kind == Kind::NotKafka
@@ -135,11 +135,11 @@ fn load(request: &FileRequest, keeps_all_parts: bool, notices: &mut dyn Notices)
                     documents.push((file.task, file.parsed));
                 }
             }
-            Interest::Related if file.affected.contains(&true) => {
+            Interest::Related if file.has_affected_client() => {
                 let parsed = if keeps_all_parts {
                     file.parsed
                 } else {
-                    Arc::new(file.parsed.with_selected_parts(&file.affected))
+                    Arc::new(file.parsed.with_selected_parts(|part| file.is_affected(part)))
                 };
                 documents.push((file.task, parsed));
             }

@@ -11,8 +11,8 @@ use crate::{
 
 /// Links each part that only stands in for a client in code to that client, if a requested file affects it.
 pub(super) fn link_real_clients(files: &mut [LoadedFile], cache: &Files) {
-    for (id, real) in find_real_clients(files, cache, |id| files[id.file].affected[id.part]) {
-        files[id.file].real_clients.insert(id.part, real);
+    for (id, real) in find_real_clients(files, cache, |id| files[id.file].is_affected(id.part)) {
+        files[id.file].set_real_client(id.part, real);
     }
 }
 

@@ -7,7 +7,10 @@ use std::collections::HashMap;
 
 use super::{inventory::Inventory, loaded::LoadedFile};
 use crate::{
-    analysis::{finding::ClientId, rows::ListedClient},
+    analysis::{
+        finding::{ClientId, FileId},
+        rows::ListedClient,
+    },
     input::client::EvidenceLevel,
 };
 
@@ -29,7 +32,8 @@ fn mark_unless_named(
 ) -> Vec<ListedClient> {
     let by_path: HashMap<&str, usize> =
         inventory.files.iter().map(|file| file.parsed.source().name()).zip(0..).collect();
-    let id_of = |row: &ListedClient| Some(ClientId { file: *by_path.get(&*row.path)?, part: row.part });
+    let id_of =
+        |row: &ListedClient| Some(ClientId { file: FileId(*by_path.get(&*row.path)?), part: row.part });
     let real = rows.iter().filter(|row| row.role.is_some() && row.evidence != EvidenceLevel::Test);
     let real: Vec<_> = real.filter_map(|row| Some((id_of(row)?, row))).collect();
 
@@ -43,7 +47,7 @@ fn mark_unless_named(
     let in_code = super::settings_files::ClientsInCode::new(&real, inventory);
     let is_redundant = |row: &ListedClient| {
         let Some(id) = id_of(row) else { return false };
-        if inventory.files[id.file].real_clients.contains_key(&id.part) {
+        if inventory.files[id.file].real_client(id.part).is_some() {
             return true;
         }
         let is_named = is_named(&inventory.files[id.file]);
@@ -57,8 +61,8 @@ fn mark_unless_named(
     let replacement = |row: &ListedClient| {
         row.application.as_ref()?;
         let stand_in = id_of(row)?;
-        let factory = inventory.files[stand_in.file].real_clients.get(&stand_in.part)?;
-        real.iter().find(|(id, _)| id == factory).map(|(_, row)| Box::new((*row).clone()))
+        let factory = inventory.files[stand_in.file].real_client(stand_in.part)?;
+        real.iter().find(|(id, _)| *id == factory).map(|(_, row)| Box::new((*row).clone()))
     };
 
     let marks: Vec<_> = rows.iter().map(|row| (is_redundant(row), replacement(row))).collect();

@@ -8,7 +8,7 @@ use std::{
 use super::{inventory::Inventory, loaded::LoadedFile};
 use crate::{
     analysis::{
-        finding::{ClientId, Finding, Outcome},
+        finding::{ClientId, FileId, Finding, Outcome},
         rows::ListedClient,
         rule::rule,
     },
@@ -226,14 +226,14 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
     let files = &inventory.files;
     let dependents = inventory.dependents();
     let mut in_code = HashMap::<_, Vec<&Finding>>::new();
-    for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file.0) {
+    for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file) {
         if client_in_code(id.client(files)).is_some() {
             in_code.entry((finding.file, finding.rule, finding.span())).or_default().push(finding);
         }
     }
 
     let failures = findings.iter().filter(|(_, finding)| finding.outcome == Outcome::RefusesToStart);
-    let failing: HashSet<usize> = failures.map(|(id, _)| id.file).collect();
+    let failing: HashSet<FileId> = failures.map(|(id, _)| id.file).collect();
 
     let mut is_private = HashMap::new();
     let is_superseded = |(id, finding): &(ClientId, &Finding)| {
@@ -282,7 +282,7 @@ fn is_read_by_other_client(
     client: ClientId,
     finding: &Finding,
     files: &[LoadedFile],
-    dependents: &HashMap<usize, Vec<usize>>,
+    dependents: &HashMap<FileId, Vec<FileId>>,
 ) -> bool {
     const RULES: [&str; 3] =
         [rule_id::KEY_OF_OTHER_CLIENT, rule_id::STREAMS_KEY_IN_CLIENT, rule_id::TOPIC_KEY_IN_CLIENT];
@@ -290,18 +290,17 @@ fn is_read_by_other_client(
         return false;
     }
     let Some(key) = finding.keys.first() else { return false };
-    let file = &files[finding.file.0];
+    let file = &files[finding.file];
     if file.task.applied.role.is_some() || file.task.applied.complete {
         return false;
     }
 
     // Streams code that was not followed may get the file. The file's own finding is then an info that says so.
-    if client.file != finding.file.0 && file.task.applied.build.uses_streams && is_key_of(Role::Streams, key)
-    {
+    if client.file != finding.file && file.task.applied.build.uses_streams && is_key_of(Role::Streams, key) {
         return true;
     }
 
-    let readers = dependents.get(&finding.file.0).into_iter().flatten();
+    let readers = dependents.get(&finding.file).into_iter().flatten();
     let mut in_code = readers.flat_map(|reader| files[*reader].parts()).filter_map(client_in_code);
     in_code.any(|other| {
         other.loads(file.parsed.source().name()) && other.role.is_some_and(|role| is_key_of(role, key))

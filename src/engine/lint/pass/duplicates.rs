@@ -7,7 +7,7 @@ use std::{
 
 use super::finding_settings::FindingSettings;
 use crate::{
-    analysis::finding::{ClientId, Edit, Finding},
+    analysis::finding::{ClientId, Edit, FileId, Finding},
     base::{rule_id, source::FileSpan},
     engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
     input::client::Client,
@@ -82,8 +82,8 @@ pub(super) fn merge_duplicates(mut findings: Vec<Finding>, files: &[LoadedFile])
         let severity = std::cmp::Reverse(finding.severity);
         // Prefer the application's client to its container's, because its help text suits the application's
         // files.
-        let directory = |index: usize| Path::new(files[index].name()).parent();
-        let is_remote = directory(client.file) != directory(finding.file.0);
+        let directory = |id: FileId| Path::new(files[id].name()).parent();
+        let is_remote = directory(client.file) != directory(finding.file);
         let profile = file.part(*client).profile();
         (severity, finding.evidence, profile, is_remote, file.name())
     });
@@ -112,7 +112,7 @@ pub(super) fn merge_duplicates(mut findings: Vec<Finding>, files: &[LoadedFile])
 impl Finding {
     /// Returns the settings that apply to the finding where it now is.
     pub(super) fn settings(&self, files: &[LoadedFile]) -> FindingSettings {
-        let file = &files[self.file.0].task;
+        let file = &files[self.file].task;
         let of_client = |id: &ClientId| {
             let listing = &files[id.file];
             FindingSettings::of_client(listing.part(*id).declared(), &listing.task, file)
@@ -140,7 +140,7 @@ impl Finding {
     pub(super) fn mark_fix_unsafe_if_shared(
         &mut self,
         files: &[LoadedFile],
-        dependents: &HashMap<usize, Vec<usize>>,
+        dependents: &HashMap<FileId, Vec<FileId>>,
     ) {
         // The plan of a window has already judged the other clients of its line.
         if self.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT {
@@ -150,9 +150,9 @@ impl Finding {
         let Some(fix) = self.fix.as_mut().filter(|fix| fix.safe) else { return };
         if let Some(declared) = self.client.client(files).declared() {
             fix.safe = fix.edits.iter().all(|edit| {
-                let name = files[edit.file.0].parsed.source().name();
+                let name = files[edit.file].parsed.source().name();
                 let is_own = declared.own_files().any(|source| source.name() == name);
-                let readers = dependents.get(&edit.file.0).into_iter().flatten().chain([&edit.file.0]);
+                let readers = dependents.get(&edit.file).into_iter().flatten().chain([&edit.file]);
                 let mut clients = readers.flat_map(|&file| {
                     (0..files[file].parsed.parts().len()).map(move |part| ClientId { file, part })
                 });
@@ -172,7 +172,7 @@ impl Finding {
             places.any(|at| at.span.start < span.end && span.start < at.span.end)
         };
         fix.safe = !fix.edits.iter().any(|edit| {
-            let readers = dependents.get(&edit.file.0).into_iter().flatten().chain([&edit.file.0]);
+            let readers = dependents.get(&edit.file).into_iter().flatten().chain([&edit.file]);
             let mut others = readers.filter(|file| {
                 **file != self.client.file && self.also_in.iter().all(|other| other.file != **file)
             });

@@ -45,12 +45,12 @@ pub(crate) struct FileFindings {
 /// Applies the suppression comments of a file, and the configured severities, to the findings in it.
 pub(super) fn apply_file_settings(
     mut found: Vec<Finding>,
-    index: usize,
+    id: FileId,
     files: &[LoadedFile],
     context: &Context,
     lookup: &Lookup,
 ) -> FileFindings {
-    let file = &files[index];
+    let file = &files[id];
     if file.interest == Interest::Excluded {
         return FileFindings::default();
     }
@@ -87,9 +87,9 @@ pub(super) fn apply_file_settings(
         is_requested && lookup.profiles.is_none() && (file.is_checked() || file.is_claimed);
     (findings.reported, findings.suppressed) = if is_fully_checked {
         let options = context.options(&file.task);
-        suppress::apply(&file.rule_input(index), applied.clients, &options, affected)
+        suppress::apply(&file.rule_input(id), applied.clients, &options, affected)
     } else {
-        suppress::silence(file.parsed.document(), FileId(index), affected)
+        suppress::silence(file.parsed.document(), id, affected)
     };
 
     // Severities come last, because the comments may have findings of their own.

@@ -13,7 +13,7 @@ use super::{
 use crate::engine::lint::load::settings_files;
 use crate::{
     analysis::{
-        finding::{ClientId, Finding, Related},
+        finding::{ClientId, FileId, Finding, Related},
         rule::{Evaluation, Rule, rule},
     },
     base::{rule_id, source::FileSpan},
@@ -96,12 +96,19 @@ fn check_each_file(
     let has_requirements = has_requirements(inventory, lookup);
 
     let results = parallel::map((0..files.len()).collect(), |index| {
-        let mut findings = if runs_rules { findings_of_file(index, files, context) } else { Vec::new() };
+        let mut findings =
+            if runs_rules { findings_of_file(FileId(index), files, context) } else { Vec::new() };
         correct_by_surroundings(&mut findings, &files[index], inventory, assumptions, &in_containers);
 
         let mut evaluation = Evaluation::default();
-        let unmet =
-            check_requirements_and_gaps(inventory, index, has_requirements, lookup, context, &mut evaluation);
+        let unmet = check_requirements_and_gaps(
+            inventory,
+            FileId(index),
+            has_requirements,
+            lookup,
+            context,
+            &mut evaluation,
+        );
         findings.extend(with_affected(unmet, &files[index]));
         (findings, evaluation)
     });
@@ -111,19 +118,19 @@ fn check_each_file(
 }
 
 /// Runs the rules on the clients that are listed under one file.
-fn findings_of_file(index: usize, files: &[LoadedFile], context: &Context) -> Vec<Finding> {
-    let file = &files[index];
+fn findings_of_file(id: FileId, files: &[LoadedFile], context: &Context) -> Vec<Finding> {
+    let file = &files[id];
     if !file.is_checked() {
         return Vec::new();
     }
-    let findings = context.run_rules(&file.task, &file.rule_input(index), file.task.applied.clients);
+    let findings = context.run_rules(&file.task, &file.rule_input(id), file.task.applied.clients);
     with_affected(findings, file)
 }
 
 /// Records in each finding of `file` whether a requested file affects its client.
 fn with_affected(mut findings: Vec<Finding>, file: &LoadedFile) -> Vec<Finding> {
     for finding in &mut findings {
-        finding.is_affected = file.affected[finding.client.part];
+        finding.is_affected = file.is_affected(finding.client.part);
     }
     findings
 }
@@ -160,7 +167,7 @@ fn check_group(
     assumptions: &Assumptions<'_>,
 ) -> Vec<Finding> {
     let clients = group.clients(files);
-    let is_affected = clients.iter().any(|id| files[id.file].affected[id.part]);
+    let is_affected = clients.iter().any(|id| files[id.file].is_affected(id.part));
 
     let mut findings = group.check(files, context);
     for finding in &mut findings {
@@ -242,10 +249,10 @@ fn add_window_results(
     findings.retain(|finding| {
         let Finding { rule, file, .. } = finding;
         *rule != rule_id::SESSION_TIMEOUT_FOR_SLOW_PROCESSING
-            || !windows.input_files.contains(inventory.files[file.0].parsed.source().name())
+            || !windows.input_files.contains(inventory.files[*file].parsed.source().name())
     });
 
-    let is_affected = |client: &ClientId| inventory.files[client.file].affected[client.part];
+    let is_affected = |client: &ClientId| inventory.files[client.file].is_affected(client.part);
     let reported: HashSet<_> = findings.iter().map(|finding| (finding.rule, finding.file)).collect();
     for WindowFinding { clients, finding, only_cause } in windows.findings.drain(..) {
         if only_cause.is_some_and(|cause| reported.contains(&cause)) {
@@ -323,7 +330,7 @@ fn merge_by_file(
         drop_unaffected_clients(&mut findings, &files[index], lookup);
         let mut merged = merge_duplicates(findings, files);
         adjust_to_all_clients(&mut merged, &failed_starts, files, &dependents);
-        let mut findings = apply_file_settings(merged, index, files, context, lookup);
+        let mut findings = apply_file_settings(merged, FileId(index), files, context, lookup);
 
         // A rendered file contains copies of the project's suppression comments. Its only remaining findings are
         // about those copies.
@@ -350,7 +357,7 @@ fn adjust_to_all_clients(
     merged: &mut Vec<Finding>,
     failed_starts: &FailedStarts,
     files: &[LoadedFile],
-    dependents: &HashMap<usize, Vec<usize>>,
+    dependents: &HashMap<FileId, Vec<FileId>>,
 ) {
     merged.retain_mut(|finding| failed_starts.adjust(finding));
 

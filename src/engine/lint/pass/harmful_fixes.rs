@@ -5,7 +5,7 @@ use std::{cell::OnceCell, collections::HashMap, path::Path};
 use super::{file_findings::FileFindings, remaining_steps::readers_of_file};
 use crate::{
     analysis::{
-        finding::{Clause, Edit, Finding},
+        finding::{Clause, Edit, FileId, Finding},
         fix::References,
         rule::{ClientPart, Rule, definition::FileRule},
     },
@@ -26,15 +26,14 @@ use crate::{
 /// Removes each fix that has harmful side effects, and adds the reason to the finding's help.
 pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &Inventory, here: &Path) {
     let dependents = OnceCell::new();
-    let inspect = |index: usize| {
-        EditedFile::new(index, dependents.get_or_init(|| inventory.dependents()), inventory, here)
-    };
+    let inspect =
+        |id: FileId| EditedFile::new(id, dependents.get_or_init(|| inventory.dependents()), inventory, here);
 
     let mut files = HashMap::new();
     for FileFindings { reported, .. } in findings {
         for finding in reported {
             let reason = finding.fix.iter().flat_map(|fix| &fix.edits).find_map(|edit| {
-                let file = files.entry(edit.file).or_insert_with(|| inspect(edit.file.0));
+                let file = files.entry(edit.file).or_insert_with(|| inspect(edit.file));
                 file.rejection_reason(finding, edit, &inventory.cache)
             });
             if let Some(reason) = reason {
@@ -61,17 +60,17 @@ struct EditedFile<'a> {
 
 impl<'a> EditedFile<'a> {
     fn new(
-        index: usize,
-        dependents: &HashMap<usize, Vec<usize>>,
+        id: FileId,
+        dependents: &HashMap<FileId, Vec<FileId>>,
         inventory: &'a Inventory,
         here: &Path,
     ) -> Self {
-        let file = &*inventory.files[index].parsed;
-        let readers = readers_of_file(index, &inventory.files, dependents);
+        let file = &*inventory.files[id].parsed;
+        let readers = readers_of_file(id, &inventory.files, dependents);
 
         let clients = readers.iter().filter_map(|reader| reader.part.layered());
         let profiles =
-            application_files(&normalize_path(inventory.files[index].task.input.path(here)), inventory);
+            application_files(&normalize_path(inventory.files[id].task.input.path(here)), inventory);
         let sources = clients.flat_map(|client| &client.depends_on).chain([file.source()]).chain(&profiles);
         let mut references = HashMap::new();
         for source in sources {

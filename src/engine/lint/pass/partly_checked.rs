@@ -38,11 +38,12 @@ pub(super) fn find_partly_checked(files: &[LoadedFile], profiles: Option<&[Strin
 fn clients_by_file(files: &[LoadedFile]) -> HashMap<&str, ClientsOfFile> {
     let mut by_file: HashMap<_, ClientsOfFile> = HashMap::new();
     for file in files.iter().filter(|file| file.is_declared && file.has_clients()) {
-        for (part, is_affected) in file.parts().iter().zip(&file.affected) {
+        for (index, part) in file.parts().iter().enumerate() {
+            let is_affected = file.is_affected(index);
             let Some(client) = part.declared() else { continue };
             for layer in client.sources() {
                 let ClientsOfFile { checked, skipped } = by_file.entry(layer.name()).or_default();
-                let names = if *is_affected && file.is_checked() { checked } else { skipped };
+                let names = if is_affected && file.is_checked() { checked } else { skipped };
                 names.extend(client.instances());
             }
         }

@@ -12,8 +12,8 @@ use crate::{
 /// Moves a finding, its related locations and its edits from the client's file to the files that they are in.
 pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
     let move_to = |file: &mut FileId, at: &FileSpan| {
-        if let Some(index) = inventory.index_of(&at.source) {
-            *file = FileId(index);
+        if let Some(index) = inventory.id_of(&at.source) {
+            *file = index;
         }
     };
 
@@ -32,9 +32,8 @@ pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
 /// suppresses it.
 pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Inventory) {
     let client = finding.client;
-    let suppressed_in = |index: usize| {
-        let file = FileId(index);
-        let parsed = &inventory.files[index].parsed;
+    let suppressed_in = |file: FileId| {
+        let parsed = &inventory.files[file].parsed;
         let related = finding.related.iter().find(|related| related.file == file);
         let at =
             if file == finding.file { finding.at.clone() } else { related.map(|related| related.at.clone()) };
@@ -46,17 +45,17 @@ pub(super) fn move_to_suppressing_file(finding: &mut Finding, inventory: &Invent
     let declared = client.client(&inventory.files).declared();
     let own_files = declared.into_iter().flat_map(|client| client.own_files().rev());
     let mut others = vec![client.file];
-    others.extend(own_files.filter_map(|source| inventory.index_of(source)));
-    others.retain(|index| {
-        *index != finding.file.0 && inventory.files[*index].parsed.document().comments().next().is_some()
+    others.extend(own_files.filter_map(|source| inventory.id_of(source)));
+    others.retain(|id| {
+        *id != finding.file && inventory.files[*id].parsed.document().comments().next().is_some()
     });
     if others.is_empty() {
         return;
     }
 
     // The finding's own file comes before the earlier ones, so that a comment on its line is not left unused.
-    let last = others.first().copied().filter(|index| *index == client.file);
-    let mut candidates = last.into_iter().chain([finding.file.0]).chain(others);
+    let last = others.first().copied().filter(|id| *id == client.file);
+    let mut candidates = last.into_iter().chain([finding.file]).chain(others);
     if let Some(moved) = candidates.find_map(suppressed_in) {
         *finding = moved.finding;
     }
@@ -70,7 +69,7 @@ pub(super) fn anchor_requirement(finding: &mut Finding, files: &[LoadedFile]) {
 
 fn is_covered_by_comment(finding: &Finding, files: &[LoadedFile]) -> bool {
     let (reported, _) =
-        suppress::silence(files[finding.file.0].parsed.document(), finding.file, vec![finding.clone()]);
+        suppress::silence(files[finding.file].parsed.document(), finding.file, vec![finding.clone()]);
     reported.is_empty()
 }
 
@@ -78,7 +77,7 @@ fn is_covered_by_comment(finding: &Finding, files: &[LoadedFile]) -> bool {
 /// the override's gap. The client's line stays as a related place, where baselines find it.
 pub(super) fn move_to_override(finding: &mut Finding, inventory: &Inventory) {
     let Some(place) = finding.shortfall.as_ref().and_then(|facts| facts.overriding.clone()) else { return };
-    let Some(file) = inventory.index_named(&place.file).map(FileId) else { return };
+    let Some(file) = inventory.id_named(&place.file) else { return };
     anchor_requirement(finding, &inventory.files);
 
     let is_suppressed = |finding: &Finding| is_covered_by_comment(finding, &inventory.files);
@@ -86,7 +85,7 @@ pub(super) fn move_to_override(finding: &mut Finding, inventory: &Inventory) {
         return;
     }
 
-    let source_of = |file: FileId| inventory.files[file.0].parsed.source();
+    let source_of = |file: FileId| inventory.files[file].parsed.source();
     finding.related.push(Related {
         file: finding.file,
         at: finding.at.clone().unwrap_or_else(|| source_of(finding.file).at(Span::at(0))),

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use crate::{
     analysis::{
-        finding::Finding,
+        finding::{FileId, Finding},
         rule::{ClientPart, ConcernedClients},
     },
     base::sort::sorted_unique,
@@ -17,7 +17,7 @@ impl Finding {
     pub(super) fn add_remaining_steps(
         &mut self,
         files: &[LoadedFile],
-        dependents: &HashMap<usize, Vec<usize>>,
+        dependents: &HashMap<FileId, Vec<FileId>>,
     ) {
         if self.corrections.is_empty() {
             return;
@@ -31,13 +31,13 @@ impl Finding {
     fn concerned_clients<'a>(
         &self,
         files: &'a [LoadedFile],
-        dependents: &HashMap<usize, Vec<usize>>,
+        dependents: &HashMap<FileId, Vec<FileId>>,
     ) -> ConcernedClients<'a> {
         let with_finding = self.client_ids().map(|id| files[id.file].client_part(id)).collect();
 
         let corrected_files = match &self.fix {
-            Some(fix) => sorted_unique(fix.edits.iter().map(|edit| edit.file.0)),
-            None => vec![self.file.0],
+            Some(fix) => sorted_unique(fix.edits.iter().map(|edit| edit.file)),
+            None => vec![self.file],
         };
         let readers = corrected_files.into_iter().flat_map(|index| readers_of_file(index, files, dependents));
         // Each channel and each Flink source has its own way to commit, and its own line to correct.
@@ -50,18 +50,18 @@ impl Finding {
 
 /// Returns the clients outside tests that take settings from a file.
 pub(super) fn readers_of_file<'a>(
-    index: usize,
+    id: FileId,
     files: &'a [LoadedFile],
-    dependents: &HashMap<usize, Vec<usize>>,
+    dependents: &HashMap<FileId, Vec<FileId>>,
 ) -> Vec<ClientPart<'a>> {
-    let name = files[index].parsed.source().name();
+    let name = files[id].parsed.source().name();
     let is_reader = |ClientPart { part, .. }: &ClientPart<'_>| {
         let reads_file =
             part.source().name() == name || part.entries().any(|entry| entry.source().name() == name);
         reads_file && part.layered().is_some_and(|client| !client.is_test)
     };
 
-    let listings = dependents.get(&index).into_iter().flatten().copied().chain([index]);
+    let listings = dependents.get(&id).into_iter().flatten().copied().chain([id]);
     let documents = listings.map(|listing| &*files[listing].parsed);
     documents
         .flat_map(|file| file.parts().iter().map(move |part| ClientPart { part, file }))

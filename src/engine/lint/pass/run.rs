@@ -297,19 +297,19 @@ impl Pass {
         let files = &inventory.files;
         let dependents = inventory.dependents();
         let mentioned = mentioned_files(findings);
-        let mut order: Vec<usize> = (0..files.len()).collect();
-        order.retain(|index| inventory.renders.file(files[*index].parsed.source()).is_none());
-        order.sort_by_key(|index| files[*index].name());
+        let mut order: Vec<FileId> = (0..files.len()).map(FileId).collect();
+        order.retain(|id| inventory.renders.file(files[*id].parsed.source()).is_none());
+        order.sort_by_key(|id| files[*id].name());
 
-        for index in order {
-            let file = &files[index];
-            let readers = dependents.get(&index).into_iter().flatten().map(|index| &files[*index]);
+        for id in order {
+            let file = &files[id];
+            let readers = dependents.get(&id).into_iter().flatten().map(|id| &files[*id]);
             let reader = readers.filter(|other| other.is_checked()).min_by_key(|other| other.name());
             let owner = if file.is_checked() { Some(file) } else { reader };
 
-            let has_affected_client = owner.is_some() && file.affected.contains(&true);
-            if mentioned[index] || has_affected_client {
-                self.add_to_report(FileId(index), file, owner.unwrap_or(file));
+            let has_affected_client = owner.is_some() && file.has_affected_client();
+            if mentioned[id.0] || has_affected_client {
+                self.add_to_report(id, file, owner.unwrap_or(file));
                 // A file that is only listed for a finding may have been skipped as a whole.
                 if owner.is_none() && file.parsed.gaps().is_empty() {
                     let path = file.name();
@@ -318,7 +318,7 @@ impl Pass {
                         .extend(file_gaps(file).into_iter().map(|gap| NotChecked::new(path, gap)));
                 }
             } else if file.interest == Interest::Requested {
-                self.record_skipped(FileId(index), file);
+                self.record_skipped(id, file);
             }
         }
 
@@ -347,7 +347,7 @@ impl Pass {
             let Some(&index) = inventory.render_inputs.get(rendered.manifest()) else { continue };
             let manifest = &inventory.files[index];
             let release = file.task.applied.releases_for_file(&file.parsed);
-            let id = FileId(index);
+            let id = index;
             if self.run.tasks.contains(id) {
                 if file.has_clients() && release.from != ReleaseOrigin::File && !self.owners.contains(&id) {
                     self.owners.push(id);
@@ -393,7 +393,7 @@ impl Pass {
         if is_owner && file.has_clients() {
             self.owners.push(id);
         }
-        if file.affected.contains(&true) {
+        if file.has_affected_client() {
             // If the release is a guess, list the gaps for every release.
             let is_guessed = matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
             let releases = if is_guessed { VersionSet::ALL } else { release.clients };
@@ -488,7 +488,7 @@ fn load_inventory(
     // A requested broker configuration affects every client of its pipeline.
     for file in inventory.files.iter_mut().filter(|file| file.interest == Interest::Related) {
         if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {
-            file.affected.fill(true);
+            file.set_all_affected(true);
         }
     }
 
@@ -539,10 +539,10 @@ fn mentioned_files(findings: &[FileFindings]) -> Vec<bool> {
 /// Returns the results that differ on other patch releases, for the files whose version is partial.
 fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
     let is_partial = |file: &&LoadedFile| {
-        !file.task.applied.partial.is_empty() && file.is_checked() && file.affected.contains(&true)
+        !file.task.applied.partial.is_empty() && file.is_checked() && file.has_affected_client()
     };
     let compared = parallel::map(inventory.files.iter().filter(is_partial).collect(), |file| {
-        (file.name(), context.patch_differences(&file.task, &file.rule_input(0)))
+        (file.name(), context.patch_differences(&file.task, &file.rule_input(FileId(0))))
     });
 
     let mut differences = Differences::default();

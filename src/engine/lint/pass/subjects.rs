@@ -58,7 +58,7 @@ impl SubjectFinder {
 
     fn settings_of(&mut self, finding: &Finding, files: &[LoadedFile]) -> Vec<(String, MistakenValue)> {
         let client = files[finding.client.file].client(finding.client);
-        let flagged = finding.at.as_ref().and_then(|at| files[finding.file.0].parsed.whole().entry_at(at));
+        let flagged = finding.at.as_ref().and_then(|at| files[finding.file].parsed.whole().entry_at(at));
         let mut digest = |value: &str| {
             let cached = self.digests.entry((value.as_ptr().addr(), value.len()));
             *cached.or_insert_with(|| FixedState::default().hash_one(value))

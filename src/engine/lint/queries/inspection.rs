@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::{
     analysis::{
+        finding::FileId,
         report::Secrets,
         rows::{ListedClient, RowDetail, for_each_resolved_client},
     },
@@ -32,7 +33,7 @@ pub(crate) fn inspect_clients<T>(
     let mut rows = Vec::new();
     let mut results = Vec::new();
     let files = inventory.files.iter();
-    for file in files.filter(|file| file.interest != Interest::Excluded && file.affected.contains(&true)) {
+    for file in files.filter(|file| file.interest != Interest::Excluded && file.has_affected_client()) {
         let first = rows.len();
         rows.extend(list_file_clients(file, &context, RowDetail::Guarantees));
         results.resize_with(rows.len(), Vec::new);
@@ -41,7 +42,7 @@ pub(crate) fn inspect_clients<T>(
         }
 
         let secrets = Secrets::of(&file.parsed);
-        let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
+        let target = context.target(&file.task, &file.rule_input(FileId(0)), file.task.applied.clients);
         for_each_resolved_client(&target, &context.options(&file.task), |part, client| {
             let inner = client.inner.map(|inner| inner.qualified_name());
             for (row, row_results) in rows[first..].iter().zip(&mut results[first..]) {

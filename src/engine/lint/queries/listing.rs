@@ -8,7 +8,9 @@ use crate::{
     engine::{
         lint::{
             Brokers, Context, Error, Lookup, NoNotices, Notices, Scope,
-            load::{inventory::Inventory, reading::report_unreadable, skipped::report_limits},
+            load::{
+                inventory::Inventory, loaded::with_ids, reading::report_unreadable, skipped::report_limits,
+            },
             request::{file_request::FileRequest, files, options::RunOptions},
             rules::{deployed::DeployedClients, siblings::load_siblings},
         },
@@ -96,7 +98,7 @@ impl Listing {
         failed |= report_limits(&gaps, notices);
 
         let named: Vec<_> =
-            (0..inventory.files.len()).filter(|index| inventory.files[*index].task.input.named).collect();
+            with_ids(&inventory.files).filter(|(_, file)| file.task.input.named).map(|(id, _)| id).collect();
         let producers =
             DeployedClients::of(&inventory, &context, &named, &saved.files().iter().collect(), |_| true);
         Ok(Self { producers, saved, is_complete: !failed })

@@ -15,13 +15,17 @@ use super::{
     siblings::Siblings,
 };
 use crate::{
-    analysis::{finding::ClientId, rows::ListedClient, rule::BrokerFacts},
+    analysis::{
+        finding::{ClientId, FileId},
+        rows::ListedClient,
+        rule::BrokerFacts,
+    },
     base::sort::{group_by_key, sorted_unique},
     engine::lint::{
         Context, Lookup, Task,
         load::{
             inventory::Inventory,
-            loaded::{Interest, LoadedFile},
+            loaded::{Interest, LoadedFile, with_ids},
             loader_index::LoaderIndex,
             pipeline_members::ClientIndex,
         },
@@ -121,14 +125,14 @@ impl DeployedClients {
     pub(crate) fn of(
         inventory: &Inventory,
         context: &Context,
-        named: &[usize],
+        named: &[FileId],
         members: &BTreeSet<&PathBuf>,
         is_wanted: impl Fn(&PathBuf) -> bool,
     ) -> Self {
         let Inventory { files, links, cache, .. } = inventory;
         let client_of = |id: ClientId| id.client(files);
         let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), client_of(id).clone());
-        let is_affected = |id: &ClientId| files[id.file].affected[id.part];
+        let is_affected = |id: &ClientId| files[id.file].is_affected(id.part);
         let paths = |id: ClientId| {
             let sources = client_of(id).layered().into_iter().flat_map(LayeredClient::sources);
             sorted_unique(sources.chain([client_of(id).source()]).map(|source| cache.path(source)))
@@ -164,8 +168,7 @@ impl DeployedClients {
             .collect();
 
         let mut producers = Vec::new();
-        for (index, file) in files.iter().enumerate().filter(|(_, file)| file.interest != Interest::Excluded)
-        {
+        for (index, file) in with_ids(files).filter(|(_, file)| file.interest != Interest::Excluded) {
             let parts = (0..file.parts().len()).map(|part| ClientId { file: index, part });
             let is_member = parts.clone().any(|id| standing_for.contains_key(&id));
             let with_workers = parts.flat_map(|id| workers.get(&id).copied().into_iter().chain([id]));

@@ -51,13 +51,13 @@ use crate::{
 /// finding.
 pub(crate) fn check_requirements_and_gaps(
     inventory: &Inventory,
-    index: usize,
+    id: FileId,
     has_requirements: bool,
     lookup: &Lookup,
     context: &Context,
     evaluation: &mut Evaluation,
 ) -> Vec<Finding> {
-    let file = &inventory.files[index];
+    let file = &inventory.files[id];
     let needs_standings = lookup.options().purpose != Purpose::Findings;
     let is_excluded = file.interest == Interest::Excluded;
     if is_excluded && !(needs_standings && file.has_clients()) {
@@ -66,7 +66,7 @@ pub(crate) fn check_requirements_and_gaps(
 
     let is_guessed = |part: usize| file.task.applied.is_release_guessed(&file.parts()[part]);
     if needs_standings && file.is_checked() && (0..file.parts().len()).any(is_guessed) {
-        let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
+        let target = context.target(&file.task, &file.rule_input(id), file.task.applied.clients);
         evaluation.assumed = assumed_guarantees(&target, &context.options(&file.task), &is_guessed);
     }
 
@@ -81,7 +81,7 @@ pub(crate) fn check_requirements_and_gaps(
     }
 
     // Report the clients and gaps that cannot be checked.
-    let id = FileId(index);
+
     let place_of = |gap: &Gap| gap.span.map(|span| file.parsed.source().at(span));
     let mut findings = hidden_by_role(file, id);
 
@@ -106,7 +106,7 @@ pub(crate) fn check_requirements_and_gaps(
 
     // Check the clients that were read.
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
-        let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
+        let target = context.target(&file.task, &file.rule_input(id), file.task.applied.clients);
         let mut options = context.options(&file.task);
         options.complete &= is_complete_for_requirements(&file.task.applied, Path::new(file.name()));
         findings.extend(check_requirements(&target, &options, &by_part, evaluation));
@@ -127,9 +127,9 @@ fn part_requirements(
     let mut requirements = select_requirements(file, part, part.identity(), inventory, lookup);
 
     // If the part only stands in for a client in code, the requirements that they share are checked on that client.
-    if let Some(real) = file.real_clients.get(&index) {
+    if let Some(real) = file.real_client(index) {
         let real_file = &inventory.files[real.file];
-        let real_part = real_file.part(*real);
+        let real_part = real_file.part(real);
         let checked = select_requirements(real_file, real_part, real_part.identity(), inventory, lookup);
         requirements.retain(|requirement| {
             checked
@@ -210,7 +210,7 @@ pub(crate) fn window_gap_finding(
     let finding = Finding {
         client,
         clients: task.applied.releases_for_file(file).clients,
-        ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
+        ..engine_finding(FileRule::NotChecked, client.file, None, &details)
     };
     lookup.fails_on_unchecked(&task.applied.project).then_some(finding)
 }
@@ -288,7 +288,7 @@ fn contributing_paths(file: &RenderedFile, inventory: &Inventory) -> Vec<PathBuf
 }
 
 pub(crate) fn is_test(file: &LoadedFile, context: &Context) -> bool {
-    context.target(&file.task, &file.rule_input(0), VersionSet::NONE).is_test
+    context.target(&file.task, &file.rule_input(FileId(0)), VersionSet::NONE).is_test
 }
 
 /// Lists the clients that the requested files affect, including unreadable ones, sorted by path.
@@ -298,7 +298,7 @@ pub(crate) fn list_all_clients(
     detail: RowDetail,
 ) -> Vec<ListedClient> {
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
-    let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
+    let mut files: Vec<&LoadedFile> = files.filter(|file| file.has_affected_client()).collect();
     files.sort_by_key(|file| file.name());
     let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context, detail)));
     let rows = rows.into_iter().flatten().collect();
@@ -315,7 +315,7 @@ pub(crate) fn list_file_clients(
     context: &Context,
     detail: RowDetail,
 ) -> Vec<ListedClient> {
-    list_parts(file, context, detail, |part| file.affected[part])
+    list_parts(file, context, detail, |part| file.is_affected(part))
 }
 
 /// Lists all clients of a file. The rows are full, because sizing a timeout reads their `lines`.
@@ -329,7 +329,7 @@ fn list_parts(
     detail: RowDetail,
     is_listed: impl Fn(usize) -> bool,
 ) -> Vec<ListedClient> {
-    let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
+    let target = context.target(&file.task, &file.rule_input(FileId(0)), file.task.applied.clients);
     let mut clients = Vec::new();
     if file.is_checked() {
         clients = list_clients(&target, &context.options(&file.task), detail);

@@ -8,11 +8,11 @@ use std::{collections::HashMap, path::PathBuf};
 use super::{context::Context, members::Member, siblings::Siblings};
 use crate::{
     analysis::{
-        finding::{ClientId, Finding},
+        finding::{ClientId, FileId, Finding},
         rule::{BrokerFacts, Options, check_against_broker, check_application, check_group},
     },
     base::{rule_id, sort::group_by_key, source::normalize_path},
-    engine::lint::load::loaded::LoadedFile,
+    engine::lint::load::loaded::{LoadedFile, with_ids},
     kafka::Role,
 };
 
@@ -136,8 +136,8 @@ fn is_one_client(id: ClientId, files: &[LoadedFile]) -> bool {
     file.is_declared || file.plain_role(id.part).is_some()
 }
 
-fn checked_files(files: &[LoadedFile]) -> impl Iterator<Item = (usize, &LoadedFile)> {
-    files.iter().enumerate().filter(|(_, file)| file.is_checked())
+fn checked_files(files: &[LoadedFile]) -> impl Iterator<Item = (FileId, &LoadedFile)> {
+    with_ids(files).filter(|(_, file)| file.is_checked())
 }
 
 /// Returns the clients of each application whose clients span several files.
@@ -146,7 +146,7 @@ fn multi_file_applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<Cli
     for (file, loaded) in checked_files(files) {
         for (part, client) in loaded.parts().iter().enumerate() {
             if let Some(name) = client.layered().and_then(|layered| layered.application.id.as_deref()) {
-                members.push(((name, client.profile()), ClientId { file, part }));
+                members.push(((name, client.profile()), ClientId { file: file, part }));
             }
         }
     }

@@ -6,7 +6,9 @@ use std::{
 };
 
 use crate::{
-    analysis::finding::ClientId, engine::lint::load::loaded::LoadedFile, input::client::DeclaredClient,
+    analysis::finding::ClientId,
+    engine::lint::load::loaded::{LoadedFile, with_ids},
+    input::client::DeclaredClient,
     kafka::Role,
 };
 
@@ -30,7 +32,7 @@ impl<'a> Member<'a> {
     /// Returns each member under the name of its file, or of each of its own files, sorted by that name.
     pub(super) fn by_name(files: &'a [LoadedFile]) -> Vec<(&'a str, Self)> {
         let mut members = Vec::new();
-        for (index, file) in files.iter().enumerate().filter(|(_, file)| file.is_checked()) {
+        for (index, file) in with_ids(files).filter(|(_, file)| file.is_checked()) {
             for part in 0..if file.is_declared { file.parts().len() } else { 1 } {
                 let member = Self { id: ClientId { file: index, part }, file, role: file.plain_role(part) };
                 match member.declared() {

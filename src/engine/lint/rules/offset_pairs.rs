@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use crate::{
     analysis::finding::ClientId,
-    engine::lint::load::loaded::LoadedFile,
+    engine::lint::load::loaded::{LoadedFile, with_ids},
     input::client::{Client, LayeredClient, OffsetRoute},
     kafka::Role,
 };
@@ -33,7 +33,7 @@ struct Member<'a> {
 impl<'a> ServiceClients<'a> {
     pub(super) fn of(files: &'a [LoadedFile]) -> Self {
         let mut services = HashMap::<_, Vec<_>>::new();
-        for (file, loaded) in files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
+        for (file, loaded) in with_ids(files).filter(|(_, file)| file.has_clients()) {
             for (part, client) in loaded.parts().iter().enumerate() {
                 let is_left_out =
                     |layered: &LayeredClient| layered.is_unused || layered.is_test || layered.is_unattached();
@@ -41,7 +41,7 @@ impl<'a> ServiceClients<'a> {
                     continue;
                 }
 
-                let id = ClientId { file, part };
+                let id = ClientId { file: file, part };
                 let roles = loaded.client(id).classification.roles();
                 let members = roles.into_iter().map(|role| Member { id, role, configured: client });
                 services.entry(&*client.identity().service).or_default().extend(members);

@@ -193,7 +193,7 @@ impl SiblingSearch {
         let members = siblings.members.iter().copied();
         // Standard input without a file name is not in any directory.
         let requested = members.clone().filter(|file| {
-            (file.interest == Interest::Requested || (file.is_declared && file.affected[file.id.part]))
+            (file.interest == Interest::Requested || (file.is_declared && file.is_affected(file.id.part)))
                 && reader::is_candidate(file.parsed.source().file_name())
         });
         let with_window = members.clone().filter(|file| sized_writers.contains(file.name()));

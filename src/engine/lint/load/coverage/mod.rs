@@ -22,6 +22,7 @@ use super::{
     overrides::Overrides,
 };
 use crate::{
+    analysis::finding::FileId,
     base::source::Span,
     engine::lint::{parallel, request::file_request::FileRequest},
     input::{
@@ -40,7 +41,7 @@ use crate::{
 pub(super) fn add_gaps(
     files: &mut [LoadedFile],
     overrides: &mut Overrides,
-    foreign: Vec<(usize, Evidence)>,
+    foreign: Vec<(FileId, Evidence)>,
     request: &FileRequest,
     cache: &Files,
 ) -> HashMap<(String, usize), Span> {
@@ -49,7 +50,7 @@ pub(super) fn add_gaps(
         Some((index, evidence_to_account_for(file, cache)?))
     });
     let mut evidence_by_file: BTreeMap<usize, Vec<Evidence>> = searched.into_iter().flatten().collect();
-    for (index, evidence) in foreign {
+    for (FileId(index), evidence) in foreign {
         if let Some(pieces) = evidence_by_file.get_mut(&index) {
             pieces.retain(|other| other.span != evidence.span);
             pieces.push(evidence);

@@ -116,12 +116,12 @@ fn place_of_dropped(finding: &Finding, file: &RenderedFile, inventory: &Inventor
 
 fn file_id(path: &Path, inventory: &Inventory) -> Option<FileId> {
     let index = *inventory.render_inputs.get(path)?;
-    (inventory.files[index].interest != Interest::Excluded).then_some(FileId(index))
+    (inventory.files[index].interest != Interest::Excluded).then_some(index)
 }
 
 /// Extends the place of a value over the operation and path of a one-line JSON patch.
 fn with_patch_target((file, value): (FileId, Span), inventory: &Inventory) -> (FileId, Span) {
-    let source = inventory.files[file.0].parsed.source();
+    let source = inventory.files[file].parsed.source();
     let start = Span::new(source.whole_line(value.start).start, value.start);
     let text = source.text(start).replace(['"', '\'', ' '], "");
     let is_patch = text.starts_with("-{op:") && text.ends_with("value:") && text.matches(':').count() == 3;
@@ -130,7 +130,7 @@ fn with_patch_target((file, value): (FileId, Span), inventory: &Inventory) -> (F
 
 /// Returns the display path of the chart or kustomization of a rendered file.
 pub(crate) fn manifest_name(file: &RenderedFile, inventory: &Inventory) -> String {
-    let loaded = file_id(file.manifest(), inventory).map(|id| inventory.files[id.0].name().to_owned());
+    let loaded = file_id(file.manifest(), inventory).map(|id| inventory.files[id].name().to_owned());
     loaded.unwrap_or_else(|| inventory.cache.name(file.manifest()))
 }
 
@@ -141,7 +141,7 @@ pub(crate) fn move_finding(
     inventory: &Inventory,
 ) -> Vec<(FileId, Span)> {
     let part = client.client(&inventory.files);
-    let parsed_of = |id: FileId| &*inventory.files[id.0].parsed;
+    let parsed_of = |id: FileId| &*inventory.files[id].parsed;
     let is_rendered = |id: FileId| inventory.renders.file(parsed_of(id).source()).is_some();
     let first = parsed_of(finding.file);
 
@@ -238,7 +238,7 @@ fn move_to_manifest(
 fn move_to_suppression(finding: &mut Finding, places: Vec<(PathBuf, Option<Span>)>, inventory: &Inventory) {
     let places = places.into_iter().filter_map(|(path, span)| Some((file_id(&path, inventory)?, span)));
     let suppressed = places.filter(|(file, _)| *file != finding.file).find_map(|(file, span)| {
-        let document = inventory.files[file.0].parsed.document();
+        let document = inventory.files[file].parsed.document();
         let moved =
             vec![Finding { file, at: span.map(|span| document.source().at(span)), ..finding.clone() }];
         silence(document, file, moved).1.pop()
@@ -281,7 +281,7 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
         let setting =
             loaded.and_then(|loaded| RenderedSetting::at(&loaded.parsed.source().at(*span), part, inventory));
         let line = setting.and_then(|setting| setting.deciding_line(*span, inventory)).map(|(id, span)| {
-            let source = inventory.files[id.0].parsed.source();
+            let source = inventory.files[id].parsed.source();
             (source.name().to_owned(), span, source.line_at(span.start))
         });
         listed.location = line.or_else(|| Some((manifest_name(file, inventory), Span::at(0), 1)));
@@ -310,8 +310,7 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
 /// Returns the gaps of all rendered files. The environments of a chart share equal ones.
 pub(crate) fn gaps(inventory: &Inventory) -> Vec<NotChecked> {
     let mut with_environment = Vec::new();
-    for loaded @ LoadedFile { parsed, .. } in
-        inventory.files.iter().filter(|file| file.affected.contains(&true))
+    for loaded @ LoadedFile { parsed, .. } in inventory.files.iter().filter(|file| file.has_affected_client())
     {
         let Some(file) = inventory.renders.file(parsed.source()) else { continue };
         for gap in file_gaps(loaded) {

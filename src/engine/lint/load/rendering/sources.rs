@@ -8,6 +8,7 @@ use std::{
 
 use super::gaps::{disabled_clients, failed_renders};
 use crate::{
+    analysis::finding::FileId,
     base::source::Source,
     engine::lint::{
         Error, NoNotices,
@@ -37,7 +38,7 @@ pub(crate) fn add(
     renders: &Renders,
     request: &FileRequest,
     files: &Files,
-) -> Result<HashMap<PathBuf, usize>, Error> {
+) -> Result<HashMap<PathBuf, FileId>, Error> {
     let here = &request.lookup.here;
     let unrelated = classify(&unparsed_document(&Source::new("empty.yaml", Vec::new()), Syntax::Yaml).into());
     let without_clients = |input: Input, document: Document| -> Result<LoadedFile, Error> {
@@ -96,5 +97,5 @@ pub(crate) fn add(
             None => loaded.push(file),
         }
     }
-    Ok(indices)
+    Ok(indices.into_iter().map(|(path, index)| (path, FileId(index))).collect())
 }
