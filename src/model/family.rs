@@ -261,7 +261,8 @@ fn is_ini(client: &Client) -> bool {
 
 /// Whether the file has sections that are read separately. Java merges the sections of a `.properties` file.
 fn has_separate_sections(client: &Client) -> bool {
-    !has_extension(client, "properties") && has_sections(client.entries().map(|entry| entry.written()))
+    let own_entries = client.entries().filter(ClientEntry::is_in_own_file).map(|entry| entry.written());
+    !has_extension(client, "properties") && has_sections(own_entries)
 }
 
 fn has_extension(client: &Client, extension: &str) -> bool {

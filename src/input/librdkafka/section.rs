@@ -38,7 +38,10 @@ impl<'a> Section<'a> {
     pub(crate) fn from_ini(client: &'a Client) -> Vec<Self> {
         let mut sections = vec![Self::new(client, "")];
         for entry in client.entries().filter(|entry| !entry.key.starts_with(';')) {
-            if let Some(name) = section_name(entry.source(), entry.written().span()) {
+            // The entries of stacked files are not in the order of loading, so only the client's own file has sections.
+            if entry.is_in_own_file()
+                && let Some(name) = section_name(entry.source(), entry.written().span())
+            {
                 sections.push(Self::new(client, name));
             } else if let Some(section) = sections.last_mut() {
                 section.entries.push((entry.key, entry));

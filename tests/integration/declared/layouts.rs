@@ -287,3 +287,42 @@ fn a_service_with_an_empty_file_gets_a_warning_until_it_has_a_key() {
     assert_eq!(warnings("check"), 0);
     project.run_line("check").assert_status(1);
 }
+
+#[test]
+fn a_header_in_a_shared_file_splits_no_client() {
+    let shared = "[kafka]\nbootstrap.servers=k:9092\nqueue.buffering.max.kbytes=5000\nacks=1\n";
+    let project = Project::repository(&[
+        (
+            "ackward.toml",
+            "[[properties]]\nfiles = ['common/{name}.properties', '{service}/{name}.properties']\n",
+        ),
+        ("common/producer.properties", shared),
+        ("orders/producer.properties", "enable.idempotence=true\n"),
+    ]);
+    let out = project.run_line("check --format concise").out;
+    assert!(out.contains("idempotence-without-acks-all"), "{out}");
+}
+
+#[test]
+fn a_header_in_a_shared_file_chooses_no_library() {
+    let project = Project::repository(&[
+        ("ackward.toml", "[[properties]]\nfiles = ['common/kafka.conf', '{service}/kafka.conf']\n"),
+        ("common/kafka.conf", "[producer]\nbootstrap.servers=k:9092\nacks=1\n[consumer]\ngroup.id=a\n"),
+        ("orders/kafka.conf", "client.id=4\n"),
+    ]);
+    let out = project.run_line("check --format concise").out;
+    assert!(out.contains("idempotence-silently-off"), "{out}");
+}
+
+#[test]
+fn kcat_reads_the_lines_of_a_shared_file() {
+    let project = Project::repository(&[
+        ("ackward.toml", "[[properties]]\nfiles = ['common/kcat.conf', '{service}/kcat.conf']\n"),
+        ("common/kcat.conf", "bootstrap.servers=k:9092\nacks=1\n"),
+        ("orders/kcat.conf", "linger.ms=3\n"),
+    ]);
+    let is_rejected = || project.run_line("check --format concise").out.contains("binding-rejects-setting");
+    assert!(!is_rejected());
+    project.write("common/kcat.conf", "bootstrap.servers=k:9092\nacks 1\n");
+    assert!(is_rejected());
+}
