@@ -49,8 +49,9 @@ pub(super) fn check_files(
         }
 
         let task = Task { input: part.input.clone(), applied: part.applied.clone() };
-        let Ok(checked) = context.check_file(&task, &part.configured.clone().into()) else { continue };
-        let secrets = Secrets::of_client(&part.configured);
+        let file = part.as_file();
+        let Ok(checked) = context.check_file(&task, &file) else { continue };
+        let secrets = Secrets::of(&file);
 
         for finding in checked.findings {
             if gets_id_elsewhere && presumes_no_transactions(&finding) {

@@ -14,12 +14,12 @@ use crate::{
         request::files::Input, rules::deployed::Configuration,
     },
     input::{
-        client::{Client, ClientEntry, Host, LayeredClient},
+        client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},
         reader::is_source_code,
     },
     kafka::{KeyId, Role, Value, key},
     model::{
-        classify::{classify, classify_client_as},
+        classify::{classify, classify_as, classify_client_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
     },
     txn_window::millis::Millis,
@@ -37,6 +37,8 @@ pub(crate) struct Participant {
     /// The input file through which this participant was found.
     pub(crate) input: Input,
     pub(crate) configured: Client,
+    /// The file, if it takes the role as a whole because none of its clients has that role.
+    pub(super) whole_file: Option<Arc<ParsedFile>>,
     /// The clients in code that load this plain file, and may replace its values.
     pub(super) loaders: Vec<Self>,
     /// For a sized client in code, the plain file that takes its new lines, if it loads one.
@@ -114,6 +116,7 @@ impl Participant {
             applied,
             input: input.clone(),
             configured: client,
+            whole_file: None,
             loaders: Vec::new(),
             file_for_new_lines: None,
             is_found_by_place: false,
@@ -180,13 +183,13 @@ impl Participant {
     }
 
     pub(crate) fn is_flink(&self) -> bool {
-        Host::of(&self.configured) == Some(Host::Flink)
+        Host::of_file(&self.as_file()) == Some(Host::Flink)
     }
 
     /// Whether configuration that could not be read may override `key`.
     pub(crate) fn may_override(&self, key: &str) -> bool {
         let client = &self.configured;
-        let is_unread = || is_source_code(client.source().file_name()) || !client.gaps().is_empty();
+        let is_unread = || is_source_code(client.source().file_name()) || !self.as_file().gaps().is_empty();
         client.layered().map_or_else(is_unread, |layered| layered.may_override(key))
     }
 
@@ -214,6 +217,23 @@ impl Participant {
         accepts_id == Some(true)
     }
 
+    /// Returns the participant as a file that rules can check by itself.
+    pub(super) fn as_file(&self) -> Arc<ParsedFile> {
+        self.whole_file.clone().unwrap_or_else(|| Arc::new(self.configured.clone().into()))
+    }
+
+    /// Returns the configurations that the participant has in its role.
+    pub(super) fn configs(&self) -> Vec<ClientConfig<'_>> {
+        match &self.whole_file {
+            Some(file) => ClientConfig::all(file, &classify_as(file, self.role, ""), false),
+            None => ClientConfig::of(
+                &self.configured,
+                &classify_client_as(&self.configured, self.role, ""),
+                false,
+            ),
+        }
+    }
+
     /// Resolves the client on `release` and passes it to `read`. For a framework, resolves the producer that
     /// writes its records.
     pub(crate) fn resolve<T>(
@@ -221,8 +241,7 @@ impl Participant {
         release: Version,
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> T,
     ) -> Option<T> {
-        let configs =
-            ClientConfig::of(&self.configured, &classify_client_as(&self.configured, self.role, ""), false);
+        let configs = self.configs();
         let config = configs.first()?;
         let clients = config.resolve(release);
 
@@ -256,8 +275,7 @@ impl Participant {
         role: Role,
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> Option<T>,
     ) -> Option<T> {
-        let configs =
-            ClientConfig::of(&self.configured, &classify_client_as(&self.configured, self.role, ""), false);
+        let configs = self.configs();
         let config = configs.first()?;
         let without_outside_sources = config.as_written();
         let clients = without_outside_sources.as_ref().unwrap_or(config).resolve(release);

@@ -14,7 +14,6 @@ use crate::{
     base::{sort::sorted_unique, source::Source, text::join_and},
     input::config_source::profiles_at,
     kafka::{Role, key},
-    model::{classify::classify_client_as, resolve::ClientConfig},
 };
 
 /// The most clients that a message names.
@@ -220,13 +219,7 @@ impl ValueChange {
     /// Compares the written settings. A source that was not read may replace a new value, but it may also keep it.
     fn between(before: &Participant, after: &Participant) -> Self {
         let Some(release) = before.applied.clients.newest() else { return Self::None };
-        let [old, new] = [before, after].map(|client| {
-            ClientConfig::of(
-                &client.configured,
-                &classify_client_as(&client.configured, client.role, ""),
-                false,
-            )
-        });
+        let [old, new] = [before, after].map(|client| client.configs());
         let [old, new] = [&old, &new]
             .map(|configs| configs.iter().flat_map(|config| config.resolve_known_settings(None, release)));
 

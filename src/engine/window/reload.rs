@@ -1,6 +1,6 @@
 //! Loads clients again with edits that are not written yet.
 
-use std::{collections::BTreeMap, path::Path};
+use std::{collections::BTreeMap, path::Path, sync::Arc};
 
 use super::{
     error::SizingError,
@@ -65,11 +65,13 @@ pub(super) fn reload(
             continue;
         }
         let text = texts.iter().rfind(|text| text.name() == client.input.shown);
-        let configured = match text {
-            Some(&text) => reader::read(text.clone()).whole().clone(),
-            None => client.configured.clone(),
-        };
-        readers.insert(client.key(), vec![Participant { configured, ..client.clone() }]);
+        let mut reloaded = client.clone();
+        if let Some(&text) = text {
+            let file = Arc::new(reader::read(text.clone()));
+            reloaded.configured = file.whole().clone();
+            reloaded.whole_file = Some(file);
+        }
+        readers.insert(client.key(), vec![reloaded]);
     }
     Ok(readers)
 }

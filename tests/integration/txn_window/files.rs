@@ -300,3 +300,11 @@ fn the_release_comes_from_the_project_or_its_build_files() {
     let run = run_in(&configured, flags);
     assert_eq!((run.json()["clients"].clone(), run.err.as_str()), (json!(["2.8.2"]), ""));
 }
+
+#[test]
+fn a_role_that_no_client_has_gets_no_key_of_another_client() {
+    let project =
+        Project::repository(&[("application.yml", "spring:\n  kafka:\n    consumer:\n      group-id: a\n")]);
+    let out = run_in(&project, &format!("{FLOOR} --client 3.9.1 --producer application.yml")).out;
+    assert!(out.contains("set transaction.timeout.ms=") && !out.contains("spring.kafka.consumer"), "{out}");
+}
