@@ -431,7 +431,7 @@ fn read_tracked_file(path: &Path) -> String {
 pub(crate) fn capitalize(word: &str) -> String {
     let lower = word.to_lowercase();
     let mut chars = lower.chars();
-    chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
+    chars.next().map_or_default(|first| first.to_uppercase().chain(chars).collect())
 }
 
 pub(crate) fn push_line(out: &mut String, text: &str) {

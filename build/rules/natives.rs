@@ -50,8 +50,6 @@ pub(super) fn variant_name(id: &str) -> String {
 pub(super) fn generate_dispatch(rules: &[(String, RuleFile)]) -> String {
     let mut out = String::from(
         "/// The problems that a rule finds in a client.\n\
-         #[allow(clippy::from_iter_instead_of_collect)] // the rules return what suits them: an option, a \
-         list, an iterator\n\
          pub(super) fn client(rule: ClientRule, cx: &ClientContext<'_>) -> Vec<ClientProblem> {\n    match rule {\n",
     );
     let (mut for_files, mut for_pairs) =

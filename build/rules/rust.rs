@@ -13,10 +13,7 @@ pub(super) fn camel_case(name: &str) -> String {
     name.split('-')
         .map(|word| {
             let mut chars = word.chars();
-            chars
-                .next()
-                .map(|first| first.to_uppercase().chain(chars).collect::<String>())
-                .unwrap_or_default()
+            chars.next().map_or_default(|first| first.to_uppercase().chain(chars).collect::<String>())
         })
         .collect()
 }

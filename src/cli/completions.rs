@@ -106,7 +106,7 @@ fn write_man_section(command: &Command, out: &mut Vec<u8>) -> Result<(), CliErro
     let mut page = Vec::new();
     clap_mangen::Man::new(command.clone()).render_options_section(&mut page)?;
     let options = String::from_utf8_lossy(&page).replacen(".SH OPTIONS", "", 1);
-    let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+    let about = command.get_about().map_or_default(ToString::to_string);
     writeln!(out, ".SH \"ackward {}\"\n{about}\n{}", command.get_name(), options.trim_start())?;
     Ok(())
 }

@@ -113,7 +113,7 @@ fn describe_release(release: &ReleaseSelection, applied: &FileSettings) -> [Stri
 
 /// Returns the name, the prefixes and the layers of a client.
 fn describe_client(client: &Client, classification: &Classification) -> String {
-    let title = client.title().map(|title| format!(" ({title})")).unwrap_or_default();
+    let title = client.title().map_or_default(|title| format!(" ({title})"));
 
     let settings = classification.views.iter().flat_map(|view| view.settings(client));
     let prefixes = settings.filter(|(name, _)| KeyId::named(name).is_some()).filter_map(|(name, entry)| {

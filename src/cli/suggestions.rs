@@ -67,7 +67,7 @@ pub(super) fn suggest_command(root: &Command, typed: &str) -> Option<String> {
 pub(super) fn with_flag_tip(mut error: clap::Error, mut root: Command, args: &[OsString]) -> clap::Error {
     root.build();
     let command = args.iter().skip(1).find_map(|arg| root.find_subcommand(arg)).unwrap_or(&root);
-    let typed = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
+    let typed = error.get(ContextKind::InvalidArg).map_or_default(ToString::to_string);
     if !typed.starts_with('-') || Path::new(&typed).exists() {
         return error;
     }

@@ -106,7 +106,7 @@ fn finding_to_diagnostic(
             location: document.location(report.file(place.file).source(), place.at.span),
             message: shown.message.clone(),
         });
-    let help = shown.help.as_ref().map(|help| format!("\nhelp: {help}")).unwrap_or_default();
+    let help = shown.help.as_ref().map_or_default(|help| format!("\nhelp: {help}"));
     let link = if editor.supports_code_description() { display::rule_url(finding.rule) } else { None };
     let span = finding.span().or_else(|| source.line_span(1)).unwrap_or_default();
 

@@ -160,7 +160,7 @@ impl HoverContent<'_> {
         };
         let label =
             if config.client.declared().is_some() { config.client.title() } else { config.client.label() };
-        let label = label.map(|label| format!(" ({label})")).unwrap_or_default();
+        let label = label.map_or_default(|label| format!(" ({label})"));
 
         for HoverValue { info, client, value, origin } in resolved {
             let definition = format!("{}: {}", markup.code(info.name), markup.text(&info.summary()));

@@ -75,12 +75,11 @@ impl PauseLimit {
     }
 
     pub(crate) fn condition(&self) -> String {
-        self.condition.map(|condition| format!(" if {condition}")).unwrap_or_default()
+        self.condition.map_or_default(|condition| format!(" if {condition}"))
     }
 
     pub(crate) fn setting(&self) -> String {
-        self.template
-            .replace(Self::VALUE, &self.required.map(|value| value.get().to_string()).unwrap_or_default())
+        self.template.replace(Self::VALUE, &self.required.map_or_default(|value| value.get().to_string()))
     }
 }
 

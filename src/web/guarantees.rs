@@ -63,7 +63,7 @@ fn client_row(client: ListedClient) -> ClientGuarantees {
         name: client.name.map(|name| escaped(&name).into()),
         line: client.line,
         profiles: client.profiles.iter().map(|name| escaped(name).into()).collect(),
-        release: client.role.map(|_| client.releases.format_with_library()).unwrap_or_default(),
+        release: client.role.map_or_default(|_| client.releases.format_with_library()),
         answers: answers.collect(),
         not_read: client.unread,
     }

@@ -149,7 +149,7 @@ impl Finding {
 
     /// Replaces the whole help.
     pub fn set_help(&mut self, help: Option<&str>) {
-        self.advice = help.map(Advice::new).unwrap_or_default();
+        self.advice = help.map_or_default(Advice::new);
     }
 
     /// Adds a clause to the help.

@@ -163,7 +163,7 @@ impl ListedClient {
             call: client.layered().and_then(|layered| layered.code.call.clone()),
             profile: client.profile().unwrap_or_default().into(),
             profiles: profiles.unwrap_or_default(),
-            listeners: client.layered().map(|layered| layered.code.listeners.clone()).unwrap_or_default(),
+            listeners: client.layered().map_or_default(|layered| layered.code.listeners.clone()),
             settings_hash: None,
             distinctive_settings: Vec::new(),
             workload: client.layered().and_then(|layered| layered.deployment.workload.clone()),

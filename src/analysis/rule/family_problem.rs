@@ -86,10 +86,7 @@ fn problem_details(
     let effective = cx.own.effective;
     let name = |key: KeyId| cx.key_name(KeyRef::Own(key)).unwrap_or_default().to_owned();
     let value = |key: KeyId| {
-        effective
-            .setting(key)
-            .map(|setting| display_value(key.name(), &setting.display_value()))
-            .unwrap_or_default()
+        effective.setting(key).map_or_default(|setting| display_value(key.name(), &setting.display_value()))
     };
     let assignment = |key: &KeyId| {
         let origin = if effective.is_set(*key) { "" } else { " (by default)" };
@@ -142,7 +139,7 @@ fn problem_details(
             (Argument::Instead, value(definition.key)),
             (Argument::Keys, join_and(&required)),
             (Argument::Settings, join_and(&others)),
-            (Argument::OtherKey, problem.with.first().copied().map(name).unwrap_or_default()),
+            (Argument::OtherKey, problem.with.first().copied().map_or_default(name)),
             (Argument::Accepted, describe_expected(problem, definition)),
             (Argument::Meant, suggestion.unwrap_or_default()),
             (Argument::Exception, problem.impact.exception.into()),

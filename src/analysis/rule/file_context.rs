@@ -140,7 +140,7 @@ impl<'a> FileContext<'a> {
         rule: impl Into<&'static Rule>,
         entry: impl Into<Option<ClientEntry<'c>>>,
     ) -> FindingBuilder<'c, 'a> {
-        let location = entry.into().map(FindingLocation::from).unwrap_or_default();
+        let location = entry.into().map_or_default(FindingLocation::from);
         FindingBuilder {
             rule: rule.into(),
             releases: self.clients,

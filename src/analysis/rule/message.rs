@@ -93,7 +93,7 @@ impl Rendered {
             .unwrap_or(texts.message)
             .for_variant(details.variant);
         debug_assert!(message.is_some(), "{} has no message for {:?}", rule.id, details.variant);
-        let mut message = message.map(|text| render(text, details, cx).into_owned()).unwrap_or_default();
+        let mut message = message.map_or_default(|text| render(text, details, cx).into_owned());
         if let Some(exception) = details.argument(Argument::Exception).filter(|name| !name.is_empty()) {
             message = format!("{message} ({exception})");
         }
@@ -115,7 +115,7 @@ impl Rendered {
             message: Message::from(message.as_str())
                 .or_if_started(if_started.map(|text| render(text, details, cx).into())),
             label: render_optional(texts.label, details, cx),
-            advice: help.map(|help| render_advice(help, details, cx)).unwrap_or_default(),
+            advice: help.map_or_default(|help| render_advice(help, details, cx)),
             related: Vec::new(),
             fix,
             corrections: details.corrections.clone(),
@@ -211,10 +211,10 @@ pub(super) fn render(
             MessagePiece::Text(piece) => text.push_str(piece),
             MessagePiece::OptOut | MessagePiece::Removal(_) => {}
             MessagePiece::Value(key) => {
-                text.push_str(&cx.map(|cx| format_effective_value(cx, key)).unwrap_or_default());
+                text.push_str(&cx.map_or_default(|cx| format_effective_value(cx, key)));
             }
             MessagePiece::Written(key) => {
-                text.push_str(&cx.map(|cx| format_raw_value(cx, KeyRef::Own(key))).unwrap_or_default());
+                text.push_str(&cx.map_or_default(|cx| format_raw_value(cx, KeyRef::Own(key))));
             }
             MessagePiece::Argument(argument) => {
                 let supplied = details.argument(argument);
@@ -236,7 +236,7 @@ fn format_effective_value(cx: &ClientContext<'_>, key: KeyRef) -> String {
     if let Some((_, setting)) = cx.setting(key) {
         return display_value(setting.definition.key.name(), &setting.display_value());
     }
-    cx.value(key).as_deref().map(Value::to_string).unwrap_or_default()
+    cx.value(key).as_deref().map_or_default(Value::to_string)
 }
 
 fn format_raw_value(cx: &ClientContext<'_>, key: KeyRef) -> String {

@@ -194,7 +194,7 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         (Argument::Value, value),
         (Argument::Part, part),
         (Argument::Settings, join_and(&settings)),
-        (Argument::OtherKey, refusal.with.first().map(|key| key.name().to_owned()).unwrap_or_default()),
+        (Argument::OtherKey, refusal.with.first().map_or_default(|key| key.name().to_owned())),
     ]);
 
     // Say what the key accepts, and suggest a value.
@@ -304,7 +304,7 @@ fn display_part(key: &str, part: &str) -> String {
 
 /// Returns a key's value as written in the file, falling back to its effective value.
 fn value_text(key: KeyId, cx: &ClientContext<'_>) -> String {
-    let value = || cx.own.effective.setting(key).map(Setting::display_value).unwrap_or_default();
+    let value = || cx.own.effective.setting(key).map_or_default(Setting::display_value);
     cx.raw_value(KeyRef::Own(key)).map_or_else(value, str::to_owned)
 }
 

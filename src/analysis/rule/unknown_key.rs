@@ -64,10 +64,7 @@ pub(super) fn report(
         .arg(Argument::Owner, family)
         .arg(Argument::Client, effective.role.name())
         .arg(Argument::Release, releases.format_with_library())
-        .arg(
-            Argument::Instead,
-            upgrade.map(|first| VersionSet::one(first).format_with_library()).unwrap_or_default(),
-        )
+        .arg(Argument::Instead, upgrade.map_or_default(|first| VersionSet::one(first).format_with_library()))
         .renames_to(suggest_replacement(entry.key, effective).unwrap_or_default());
 }
 

@@ -111,7 +111,7 @@ fn of_setting(name: &'static str) -> Entry {
     Entry {
         name,
         title: "a setting".into(),
-        passages: description.map(sentences).unwrap_or_default(),
+        passages: description.map_or_default(sentences),
         keywords: String::new(),
         weight: 0.6,
     }

@@ -53,7 +53,7 @@ pub(super) fn write_suggestions(
     writeln!(out, "{}", style.fill_prose(introduction, "", ""))?;
 
     for Hit { name, title, passage, .. } in &hits {
-        let passage = passage.as_ref().map(|passage| format!("\n- {passage}")).unwrap_or_default();
+        let passage = passage.as_ref().map_or_default(|passage| format!("\n- {passage}"));
         write_topic(&format!("\n{name}: {title}{passage}"), style, out)?;
     }
     Ok(write_section("similar names", names, style, out)?)

@@ -187,7 +187,7 @@ fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Trial, C
 }
 
 fn describe_broker_change(maximum: Millis, visibility: Option<Millis>, answer: &Answer) -> String {
-    let consumers = visibility.map(|limit| format!(", if consumers accept {limit}")).unwrap_or_default();
+    let consumers = visibility.map_or_default(|limit| format!(", if consumers accept {limit}"));
     let current = answer.inputs.broker_max;
     let now = match answer.origin(InputName::BrokerMax) {
         Some(origin @ Origin::File { .. }) => format!("It is {current} from {origin}, and raising it"),

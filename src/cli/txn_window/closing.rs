@@ -183,13 +183,13 @@ fn read_covered_clients(answers: &Answers<'_>, written: &Written) -> Result<Vec<
 
 fn verdict(windows: &[(&str, CheckedWindow<'_>)]) -> String {
     if let Some((place, window)) = windows.iter().find(|(_, window)| window.status.rejects_timeout()) {
-        let step = window.next_step().map(|step| format!("; {step}")).unwrap_or_default();
+        let step = window.next_step().map_or_default(|step| format!("; {step}"));
         return format!("The window does not fit yet{place}{step}.");
     }
 
     let pause = shortened_pause(windows);
     if let Some(doubt) = describe_doubt(windows) {
-        let pause = pause.map(|pause| format!(" Also, {pause}.")).unwrap_or_default();
+        let pause = pause.map_or_default(|pause| format!(" Also, {pause}."));
         return format!("{doubt}{pause}");
     }
 

@@ -252,7 +252,7 @@ fn solve_all(
         plan = Some(sizing.plan(&windows, args.plan_options())?);
     }
 
-    let shared = plan.as_ref().map(|plan| with_shared_timeouts(&windows, &plan.timeouts)).unwrap_or_default();
+    let shared = plan.as_ref().map_or_default(|plan| with_shared_timeouts(&windows, &plan.timeouts));
     let judged_again: HashMap<_, _> =
         shared.iter().map(|(index, queries)| (*index, CheckedWindow::judge(queries))).collect();
 

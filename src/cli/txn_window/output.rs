@@ -186,7 +186,7 @@ pub(super) fn apply_plan(
     let mut status = if timeouts.refusals.is_empty() { Status::Clean } else { Status::Findings };
     for (index, window) in windows.iter().enumerate() {
         let title = window.newest().request.pipeline.as_ref();
-        let name = title.map(|name| format!(" for {}", escaped(name))).unwrap_or_default();
+        let name = title.map_or_default(|name| format!(" for {}", escaped(name)));
         if let Some(risks) = timeouts.withheld.get(&index) {
             let reason = escaped(&Risk::describe(risks)).into_owned();
             terminal.warning(&format!(

@@ -134,7 +134,7 @@ pub fn describe_io_error(error: &io::Error) -> String {
     let text = error.to_string();
     let text = text.split(" (os error").next().unwrap_or_default();
     let mut chars = text.chars();
-    chars.next().map(|first| first.to_lowercase().chain(chars).collect()).unwrap_or_default()
+    chars.next().map_or_default(|first| first.to_lowercase().chain(chars).collect())
 }
 
 /// Formats suggestions as a message suffix such as `; did you mean linger.ms?`. Empty if there are none.

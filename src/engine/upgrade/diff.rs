@@ -257,7 +257,7 @@ impl Sides {
 
             let unpaired = subjects[side].iter().filter(|config| !is_paired(config));
             let describe = |config: &ClientConfig<'_>| {
-                let label = config.client.title().map(|label| format!(" ({label})")).unwrap_or_default();
+                let label = config.client.title().map_or_default(|label| format!(" ({label})"));
                 format!("only the {name} side has this {}{label}, so it is not compared", config.role)
             };
             unpaired

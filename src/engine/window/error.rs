@@ -80,5 +80,5 @@ fn describe_missing(name: Option<&str>, existing: &[String]) -> String {
 }
 
 fn pipeline_prefix(name: Option<&str>) -> String {
-    name.map(|name| format!("pipeline {}: ", escaped(name))).unwrap_or_default()
+    name.map_or_default(|name| format!("pipeline {}: ", escaped(name)))
 }

@@ -52,7 +52,7 @@ impl Sizer<'_> {
         loaded: Option<&DeployedClients>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Participant>, SizingError> {
-        let mut participants = client.map(transactional::participants).unwrap_or_default();
+        let mut participants = client.map_or_default(transactional::participants);
         // `--worker` replaces the worker that was found for a connector.
         participants.truncate(if self.flags.worker.is_some() { 1 } else { 2 });
 

@@ -51,7 +51,7 @@ impl ClientFit {
         let query = window.newest();
         let needs_input = query.pipeline.as_ref().is_some_and(|located| located.must_find_consumer());
         let has_input = needs_input.then(|| query.consumers().next().is_some());
-        let path = query.writer().map(|writer| writer.configured.source().name().into()).unwrap_or_default();
+        let path = query.writer().map_or_default(|writer| writer.configured.source().name().into());
         Self {
             pipeline: pipeline.into(),
             path,

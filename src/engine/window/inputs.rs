@@ -77,7 +77,7 @@ impl Sizer<'_> {
         let is_pairing_known = client.is_some_and(|client| client.pairing == Pairing::Known);
         let unknown_poll = client
             .and_then(|client| consumer::add_paired(&mut participants, &mut other_consumers, client, driver));
-        let mut writer_variants = client.map(transactional::writer_variants).unwrap_or_default();
+        let mut writer_variants = client.map_or_default(transactional::writer_variants);
         for client in participants.iter_mut().chain(&mut other_consumers).chain(&mut writer_variants) {
             self.choose_file_for_new_lines(client);
         }
@@ -88,7 +88,7 @@ impl Sizer<'_> {
                 other_consumers: other_consumers.clone(),
                 writer_variants: writer_variants.clone(),
                 pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
-                evidence: client.map(|client| client.listed.evidence).unwrap_or_default(),
+                evidence: client.map_or_default(|client| client.listed.evidence),
                 brokers: brokers.with_sessions.clone(),
                 differing_maxima: brokers.differing_maxima.clone(),
                 ..Query::from(self.request_with_given_inputs(located, release, driver, &notes))

@@ -98,8 +98,7 @@ impl Participant {
             _ => self.configured.label(),
         };
 
-        let label =
-            label.filter(|label| label != kind).map(|label| format!(" ({label})")).unwrap_or_default();
+        let label = label.filter(|label| label != kind).map_or_default(|label| format!(" ({label})"));
         format!("the {kind} in {}{label}", self.configured.source().name())
     }
 

@@ -575,7 +575,7 @@ pub(super) fn risks_of(window: &CheckedWindow<'_>, outcome: &FoundEdit) -> Vec<R
         // `--unsafe-fixes` would not make these edits either.
         FoundEdit::Refused(EditRefusal::Conflict(_) | EditRefusal::Obstacle(_)) => Vec::new(),
         FoundEdit::NotNeeded | FoundEdit::Refused(EditRefusal::Shortens(_) | EditRefusal::Other(_)) => {
-            window.new_timeout().map(|timeout| Risk::of(window, timeout)).unwrap_or_default()
+            window.new_timeout().map_or_default(|timeout| Risk::of(window, timeout))
         }
     }
 }

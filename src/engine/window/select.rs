@@ -73,8 +73,8 @@ pub(crate) struct SizedClient {
 
 impl SizedClient {
     fn new(listed: ListedClient, client: Option<&DeployedClient>, queries: Vec<Query>) -> Self {
-        let merged = client.map(|client| client.merged.clone()).unwrap_or_default();
-        let loaded_files = client.map(|client| client.loaded_files.clone()).unwrap_or_default();
+        let merged = client.map_or_default(|client| client.merged.clone());
+        let loaded_files = client.map_or_default(|client| client.loaded_files.clone());
         let id = client.map(|client| client.id);
 
         Self { listed, id, queries, merged, loaded_files, has_referrers: false }

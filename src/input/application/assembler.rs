@@ -142,7 +142,7 @@ fn main_and_test_roots(root: PathBuf, files: &Files) -> Vec<PathBuf> {
     }
 
     let sources = root.ancestors().nth(2);
-    let sets = sources.map(|sources| subdirectories(sources, files)).unwrap_or_default();
+    let sets = sources.map_or_default(|sources| subdirectories(sources, files));
     let tests = sets.iter().filter(|set| SourceSet::at(set).is_some_and(|set| set.is_test(files)));
     [root].into_iter().chain(tests.map(|set| set.join("resources"))).collect()
 }

@@ -62,7 +62,7 @@ impl ModuleEnvironment {
         // A declared variable only applies if the container lacks it, or if the container is known to run the module
         // and sets the variable to an unknown value.
         let declared = files.project().declared_service(&resources);
-        let mut supplied = declared.as_deref().map(DeclaredService::variables).unwrap_or_default();
+        let mut supplied = declared.as_deref().map_or_default(DeclaredService::variables);
         supplied.retain(|variable| {
             let in_container = container.settings().rfind(|setting| setting.key == variable.key);
             in_container.is_none_or(|setting| link.is_certain && known_text(setting).is_none())

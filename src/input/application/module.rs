@@ -113,7 +113,7 @@ impl Application {
 
     /// Puts the variables that `[[service]]` declares on top of every scenario.
     fn with_declared_variables(mut self, files: &Files) -> Self {
-        let variables = &self.declared.as_deref().map(DeclaredService::variables).unwrap_or_default();
+        let variables = &self.declared.as_deref().map_or_default(DeclaredService::variables);
         if variables.is_empty() {
             return self;
         }
@@ -331,10 +331,10 @@ pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
     let project = files.project();
     let directory = if project.reads_build_files() { path.parent() } else { None };
     let (bootstrap_sources, has_bootstrap_starter) =
-        directory.map(|directory| bootstrap_sources(directory, files)).unwrap_or_default();
+        directory.map_or_default(|directory| bootstrap_sources(directory, files));
     Versions {
         libraries: project.frameworks(path),
-        stream_binders: directory.map(|directory| stream_binders(directory, files)).unwrap_or_default(),
+        stream_binders: directory.map_or_default(|directory| stream_binders(directory, files)),
         bootstrap_sources,
         has_bootstrap_starter,
         has_cloud_bus: directory.is_some_and(|directory| spring::has_cloud_bus(directory, files)),

@@ -107,7 +107,7 @@ fn bind_all<'a>(
     let mut size = 0;
     for &environment in environments {
         let mut bound = bind(environment);
-        let imported = environment.if_imported.as_deref().map(bind).unwrap_or_default();
+        let imported = environment.if_imported.as_deref().map_or_default(bind);
         for draft in &mut bound.clients {
             let same = imported.clients.iter().filter(|other| draft_id(other) == draft_id(draft));
             draft.if_imported = same

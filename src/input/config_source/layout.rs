@@ -110,7 +110,7 @@ pub(crate) fn profile_of(file_name: &str) -> Option<&str> {
 
 /// Returns the profile-specific variant of `path`, such as `kafka-prod.yml` for `kafka.yml`.
 pub(crate) fn path_for_profile(path: &Path, profile: &str) -> PathBuf {
-    let extension = path.extension().map(|extension| format!(".{}", extension.display())).unwrap_or_default();
+    let extension = path.extension().map_or_default(|extension| format!(".{}", extension.display()));
     path.with_file_name(format!("{}-{profile}{extension}", path.file_stem().unwrap_or_default().display()))
 }
 

@@ -89,8 +89,7 @@ pub(super) fn report_shared_groups(
         let setting = |key: &str| part.settings.iter().rfind(|setting| setting.key == key);
         let Some(at) = setting(key).or_else(|| setting("bootstrap.servers")) else { continue };
 
-        let file =
-            first.source.as_ref().map(|source| format!(" in {}", source.file_name())).unwrap_or_default();
+        let file = first.source.as_ref().map_or_default(|source| format!(" in {}", source.file_name()));
         let problem = Problem::new(rule_id::CONNECT_CLUSTERS_SHARE_GROUP, key)
             .with_span(at.key_span.cover(at.value_span))
             .variant(if key == "group.id" { "group" } else { "topic" });

@@ -148,7 +148,7 @@ impl ClientIdentity {
         if self.service.is_empty() {
             return String::new();
         }
-        let name = self.full_name(inner).map(|name| format!("/{name}")).unwrap_or_default();
+        let name = self.full_name(inner).map_or_default(|name| format!("/{name}"));
         let id = format!("{}/{}{name}", self.service, role.map_or("unread", Role::name));
         let for_role = self.numbers.iter().find(|(numbered_role, _)| Some(*numbered_role) == role);
         match for_role.or(self.numbers.first()) {

@@ -82,7 +82,7 @@ fn owner_of(assignment: &Assignment, outline: &Outline<'_>) -> Owner {
     let code = index.map(|index| outline.lines[index].code);
     Owner {
         name: code.into_iter().chain(assignment.section.title.lines()).find_map(name_in).unwrap_or_default(),
-        path: index.map(|index| key_path(outline, index)).unwrap_or_default(),
+        path: index.map_or_default(|index| key_path(outline, index)),
     }
 }
 

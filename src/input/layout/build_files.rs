@@ -35,7 +35,7 @@ impl BuildFiles {
             Self {
                 has_invalid_pom: matches!(pom, Some(None)),
                 pom: pom.flatten().map(Arc::new),
-                gradle: gradle_path.as_ref().map(|path| GradleScript::of(path, files)).unwrap_or_default(),
+                gradle: gradle_path.as_ref().map_or_default(|path| GradleScript::of(path, files)),
                 gradle_path,
             }
         })

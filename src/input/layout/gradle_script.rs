@@ -78,8 +78,7 @@ struct Call<'a> {
 impl GradleScript {
     /// Returns the script in a file. One that cannot be read is empty.
     pub(crate) fn of(path: &Path, files: &Files) -> Arc<Self> {
-        files
-            .cached(path, || files.scan(path).map(|file| Self::parse(&file.whole_text())).unwrap_or_default())
+        files.cached(path, || files.scan(path).map_or_default(|file| Self::parse(&file.whole_text())))
     }
 
     /// Returns the statements that configure `module`. `is_own` is true if the top level does.

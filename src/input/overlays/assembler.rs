@@ -104,7 +104,7 @@ impl Assembler for Overlays {
 
 /// Returns the clients that a manifest has by itself.
 fn clients_in(source: &Source) -> Vec<LayeredClient> {
-    read_deployment(source, &NoNeighbours).map(|read| read.clients).unwrap_or_default()
+    read_deployment(source, &NoNeighbours).map_or_default(|read| read.clients)
 }
 
 /// Whether a patch only changes settings that the clients in its target already have. Such a patch cannot add a
@@ -356,7 +356,7 @@ fn is_within(client: &LayeredClient, place: &FileSpan) -> bool {
 /// Whether the value of a setting refers to a variable that `change` touches.
 fn reads_variable(setting: &LayerSetting, change: &Change) -> bool {
     let Some(at) = setting.location() else { return false };
-    let via = at.via.as_ref().map(|via| via.source.text(via.span)).unwrap_or_default();
+    let via = at.via.as_ref().map_or_default(|via| via.source.text(via.span));
     let text = format!("{} {via}", at.source().text(at.value_span));
     let is_variable = |word: &&str| word.contains(|c: char| c.is_ascii_uppercase() || c == '.');
     words(&text).filter(is_variable).any(|word| change.names.iter().any(|name| squash(name) == squash(word)))

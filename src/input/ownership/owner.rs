@@ -124,8 +124,7 @@ pub(crate) fn includes(user: &Path, library: &Path, files: &Files) -> bool {
     if Dependencies::transitive(user, files).may_include(library) {
         return true;
     }
-    let text =
-        |path: &Path| files.source(path).map(|source| source.whole_text().into_owned()).unwrap_or_default();
+    let text = |path: &Path| files.source(path).map_or_default(|source| source.whole_text().into_owned());
     // The dependencies between the modules of other build tools are not modelled, so a mention counts.
     if let Some(build) = build_root(user, files) {
         let depends =

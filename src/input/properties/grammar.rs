@@ -80,6 +80,6 @@ impl Grammar for Properties {
     }
 
     fn mended(&self, document: &Document, problem: &SyntaxProblem) -> Vec<Change> {
-        problem.entry.map(|index| fix_problem(document.entry(index), problem)).unwrap_or_default()
+        problem.entry.map_or_default(|index| fix_problem(document.entry(index), problem))
     }
 }

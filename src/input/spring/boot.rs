@@ -331,5 +331,5 @@ fn applicable_releases(setting: &LayerSetting) -> VersionSet {
 
 /// Returns the name of a setting's property or environment variable, in lower case and without separators.
 fn normalised_name(setting: &LayerSetting) -> String {
-    setting.location().map(|location| relaxed_name(&location.raw_key).replace('.', "")).unwrap_or_default()
+    setting.location().map_or_default(|location| relaxed_name(&location.raw_key).replace('.', ""))
 }

@@ -48,7 +48,7 @@ fn sort_spellings(spellings: &mut [Property]) {
     let is_kebab_case = |name: &str| !name.contains(|char: char| char.is_ascii_uppercase() || char == '_');
     let positions: HashMap<String, usize> =
         spellings.iter().map(spelling).zip(0..spellings.len()).rev().collect();
-    let first = spellings.iter().find(|property| !property.is_list()).map(spelling).unwrap_or_default();
+    let first = spellings.iter().find(|property| !property.is_list()).map_or_default(spelling);
     let is_in_map = ["roperties", "configuration"].iter().any(|map| first.contains(map));
     spellings.sort_by_cached_key(|property| {
         let name = spelling(property);

@@ -144,7 +144,7 @@ impl Grammar for Yaml {
     }
 
     fn mended(&self, _: &Document, problem: &SyntaxProblem) -> Vec<Change> {
-        self.about.text.as_ref().map(|text| text.mapped_document().fixes_for(problem)).unwrap_or_default()
+        self.about.text.as_ref().map_or_default(|text| text.mapped_document().fixes_for(problem))
     }
 
     fn inset(&self) -> Option<Arc<dyn EmbeddedText>> {

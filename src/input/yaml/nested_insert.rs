@@ -103,7 +103,7 @@ fn parse_key_line(source: &Source, line: usize) -> Option<YamlKeyLine> {
 
 /// Whether a key has no value on its line, and so opens a nested block.
 fn is_map(source: &Source, level: &YamlKeyLine) -> bool {
-    let text = source.line_span(level.line).map(|span| source.text(span)).unwrap_or_default();
+    let text = source.line_span(level.line).map_or_default(|span| source.text(span));
     let value = text.split_once(':').map_or("", |(_, value)| value).trim();
     value.is_empty() || value.starts_with('#')
 }

@@ -21,7 +21,7 @@ fn resolve_key(
     let client = instance.clients.iter().find(|one| one.name == client).expect("the client");
     let effective = instance.resolve(client).expect("the client");
     let refusal = effective.construction().refusal;
-    let value = effective.value(key).map(ToString::to_string).unwrap_or_default();
+    let value = effective.value(key).map_or_default(ToString::to_string);
     (value, refusal.filter(|refusal| refusal.certain).map(|refusal| refusal.reason.name()))
 }
 

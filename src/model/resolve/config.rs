@@ -281,7 +281,7 @@ impl<'a> ClientConfig<'a> {
                 above: above.resolve_known_settings(resolved.inner, version).pop()?,
             })
         });
-        let of_bases = evaluations.as_ref().map(Evaluations::caveats).unwrap_or_default();
+        let of_bases = evaluations.as_ref().map_or_default(Evaluations::caveats);
 
         let all_caveats =
             of_bases.iter().chain(of_client).chain(of_fragment.iter().flatten()).chain(&of_overrides);

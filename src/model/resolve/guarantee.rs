@@ -152,7 +152,7 @@ impl ResolvedClient<'_> {
             return GuaranteeStatus { because, basis: Basis::Other, ..status };
         }
         if let Some(caveat) = client.deciding_caveat(guarantee) {
-            let because = caveat.reason.clone() + &caveat.at.as_ref().map(reference_to).unwrap_or_default();
+            let because = caveat.reason.clone() + &caveat.at.as_ref().map_or_default(reference_to);
             return GuaranteeStatus { entry: None, value: None, because, basis: Basis::Other, ..status };
         }
         if deciding.is_none()

@@ -173,7 +173,7 @@ pub(crate) fn write_changes(
     let omitted = if is_verbose { 0 } else { rows.len().saturating_sub(MAX_SHOWN) };
     rows.truncate(rows.len() - omitted);
 
-    let values = |row: &ChangeRow| row.values.as_ref().map(|values| values.join(" → ")).unwrap_or_default();
+    let values = |row: &ChangeRow| row.values.as_ref().map_or_default(|values| values.join(" → "));
     let subject_width = rows.iter().map(|row| row.subject.len()).max().unwrap_or(0);
     let widths = rows.iter().map(|row| values(row).chars().count());
     let values_width = widths.filter(|width| *width <= MAX_ALIGNED_CHARS).max().unwrap_or(0);

@@ -23,7 +23,7 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
                 write!(out, r#" column="{}""#, start.column)?;
             }
 
-            let help = shown.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
+            let help = shown.help.as_ref().map_or_default(|help| format!("; {help}"));
             writeln!(
                 out,
                 r#" severity="{}" message="{}{}" source="ackward.{}"/>"#,

@@ -28,7 +28,7 @@ pub(crate) fn describe_exceptions(report: &Report, exceptions: &[Suppressed]) ->
         let finding = &exception.finding;
         let reason = describe_reason(exception, &mut secrets);
         let path = crate::render::escaped(report.file(finding.file).source().name());
-        let position = report.position(finding).map(|position| format!(":{position}")).unwrap_or_default();
+        let position = report.position(finding).map_or_default(|position| format!(":{position}"));
         let message = secrets.file(finding.file).clean(&finding.message.to_string()).into_owned();
         format!("{path}{position}: suppressed[{}] {message} (reason: {reason})", finding.rule)
     };

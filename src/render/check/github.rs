@@ -38,7 +38,7 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
     }
     for gap in report.gaps_without_finding() {
         let path = escape_property(&path_from_root(report, &gap.path));
-        let line = gap.line.map(|line| format!(",line={line}")).unwrap_or_default();
+        let line = gap.line.map_or_default(|line| format!(",line={line}"));
         writeln!(out, "::notice file={path}{line},title=not checked::{}", escape_data(&gap.because))?;
     }
     Ok(())

@@ -93,8 +93,7 @@ impl<'a> Suite<'a> {
             writeln!(out, ">")?;
 
             let place = case.start.map_or_else(|| name.clone(), |start| format!("{name}:{start}"));
-            let help =
-                case.help.as_ref().map(|help| format!("\nhelp: {}", escape_xml(help))).unwrap_or_default();
+            let help = case.help.as_ref().map_or_default(|help| format!("\nhelp: {}", escape_xml(help)));
             let message = escape_xml(&case.message);
             let kind = severity.name();
 

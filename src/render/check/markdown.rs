@@ -130,7 +130,7 @@ impl<'a> Rows<'a> {
         let text = if let OutputItem::Omitted(_, count) = item {
             format_omitted(finding, *count)
         } else {
-            let help = shown.help.as_ref().map(|help| format!("<br>{}", prose(help))).unwrap_or_default();
+            let help = shown.help.as_ref().map_or_default(|help| format!("<br>{}", prose(help)));
             format!("{}{help}<br>{}", prose(&shown.message), code_span(finding.rule))
         };
         [self.place(&shown), finding.severity.name().into(), text]
@@ -146,8 +146,8 @@ impl<'a> Rows<'a> {
     /// Formats a finding's service, file and line.
     fn place(&self, shown: &DisplayFinding<'_>) -> String {
         let service = self.review.services.get(self.report.file(shown.finding.file).source().name());
-        let service = service.map(|name| prose(name) + "<br>").unwrap_or_default();
-        let line = shown.start.map(|start| format!(":{}", start.line)).unwrap_or_default();
+        let service = service.map_or_default(|name| prose(name) + "<br>");
+        let line = shown.start.map_or_default(|start| format!(":{}", start.line));
         service + &code_span(&format!("{}{line}", shown.path))
     }
 }

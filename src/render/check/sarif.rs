@@ -119,7 +119,7 @@ fn invocation(report: &Report) -> Value {
 
 fn finding_to_sarif(report: &Report, shown: &DisplayFinding<'_>) -> Value {
     let finding = shown.finding;
-    let help = shown.help.as_ref().map(|help| format!("\n\n{help}")).unwrap_or_default();
+    let help = shown.help.as_ref().map_or_default(|help| format!("\n\n{help}"));
     let mut result = json!({
         "ruleId": finding.rule,
         "level": level(finding.severity),

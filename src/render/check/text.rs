@@ -206,7 +206,7 @@ impl FindingBlock<'_> {
         handler
             .render_report(&mut drawn, &snippet)
             .expect("a String takes every write, and every label lies in the excerpt");
-        let lines = drawn.split_once('\n').map(|(_, lines)| lines).unwrap_or_default();
+        let lines = drawn.split_once('\n').map_or_default(|(_, lines)| lines);
         self.add_hyperlink(id, lines).unwrap_or_else(|| lines.to_owned())
     }
 

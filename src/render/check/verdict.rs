@@ -234,10 +234,8 @@ impl RunVerdict<'_> {
         let has_known =
             self.clients.iter().any(|client| !client.is_release_assumed && !client.releases.is_empty());
         let scope = if has_known { " for some clients" } else { "" };
-        let problem = self
-            .release_problem
-            .map(|problem| format!(" ({})", escaped(&problem.description)))
-            .unwrap_or_default();
+        let problem =
+            self.release_problem.map_or_default(|problem| format!(" ({})", escaped(&problem.description)));
         // Naming the release does not help if it is newer than all known ones.
         let is_newer = !rows.is_empty() && rows.iter().all(|client| client.is_release_newer);
         let is_asked = self.displayed.iter().any(|finding| is_question(finding));

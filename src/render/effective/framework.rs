@@ -85,11 +85,8 @@ pub(super) fn write<'a>(
         Some(warning) => warning.for_clients(clients.len()),
         None => "All of them start.".to_owned(),
     };
-    let of = first
-        .inner
-        .and_then(|inner| inner.among)
-        .map(|name| format!(" for {}", escaped(name)))
-        .unwrap_or_default();
+    let of =
+        first.inner.and_then(|inner| inner.among).map_or_default(|name| format!(" for {}", escaped(name)));
     let counted = pluralize(clients.len(), "client");
     let title = format!("{}: {counted}{of} on kafka-clients {releases}. {summary}", escaped(&first.title()));
 

@@ -74,7 +74,7 @@ pub(super) fn start_sentence(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) ->
 
     let key = KeyFilter::new(client.configured).refusal_key(effective, &refusal);
     let key = key.as_deref().map(escaped);
-    let about = key.as_ref().map(|key| format!(" for {key}")).unwrap_or_default();
+    let about = key.as_ref().map_or_default(|key| format!(" for {key}"));
     let thrown = if refusal.wrapped {
         format!("KafkaException caused by {}", refusal.exception)
     } else {
@@ -95,7 +95,7 @@ pub(super) fn start_sentence(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) ->
         return sentence(STARTS, format!(" only if the class{about} is on the class path"));
     }
 
-    let key = key.map(|key| format!("{key}: ")).unwrap_or_default();
+    let key = key.map_or_default(|key| format!("{key}: "));
     let more = more.unwrap_or_default();
     sentence(WHETHER_IT_STARTS, format!(" depends on the environment ({key}{reason}){more}"))
 }

@@ -44,7 +44,7 @@ pub fn write_table(simulation: &Simulation, style: TextStyle, out: &mut dyn Writ
 }
 
 pub(super) fn title(run: &FaultRun) -> String {
-    let name = run.title.as_ref().map(|name| format!(" ({name})")).unwrap_or_default();
+    let name = run.title.as_ref().map_or_default(|name| format!(" ({name})"));
     format!("{}{name} on {}", run.path, run.client)
 }
 
@@ -82,9 +82,9 @@ fn write_conclusions(run: &FaultRun, style: TextStyle, out: &mut dyn Write) -> i
 
 fn describe_setting(cause: &DecidingSetting) -> String {
     let DecidingSetting { key, value, path, line, note } = cause;
-    let place = path.as_ref().zip(*line).map(|(path, line)| format!("{path}:{line}: ")).unwrap_or_default();
-    let value = value.as_ref().map(|value| format!("={value}")).unwrap_or_default();
-    let note = note.as_ref().map(|note| format!(" ({note})")).unwrap_or_default();
+    let place = path.as_ref().zip(*line).map_or_default(|(path, line)| format!("{path}:{line}: "));
+    let value = value.as_ref().map_or_default(|value| format!("={value}"));
+    let note = note.as_ref().map_or_default(|note| format!(" ({note})"));
     format!("{place}{key}{value}{note}")
 }
 
@@ -99,7 +99,7 @@ fn fault_rows(runs: &[FaultRun]) -> Vec<[String; 3]> {
 }
 
 fn fault_row(run: &FaultRun) -> [String; 3] {
-    let consumer = run.consumer.as_ref().map(|consumer| format!(" (with {consumer})")).unwrap_or_default();
+    let consumer = run.consumer.as_ref().map_or_default(|consumer| format!(" (with {consumer})"));
     let mut outcome = format!("{}{consumer}", run.summary);
     outcome
         .extend(run.worse_variations().map(|other| format!("\nif {}: {}", other.condition, other.summary)));

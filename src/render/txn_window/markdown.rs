@@ -204,7 +204,7 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
 
 /// Formats a duration in several units, such as `450 s = 450,000 ms = 7.5 min`.
 fn format_in_all_units(value: Millis) -> String {
-    let larger = value.in_larger_unit().map(|larger| format!(" = {larger}")).unwrap_or_default();
+    let larger = value.in_larger_unit().map_or_default(|larger| format!(" = {larger}"));
     format!("{value} = {} ms{larger}", group_thousands(value.get()))
 }
 

@@ -186,9 +186,8 @@ fn detail_rows(overview: &Overview) -> Vec<Statement> {
 
     // The title names the client's file, and repeating it would keep equal overviews apart.
     let own_file = format!(": not set in {}", overview.client.path);
-    let origin = |input| {
-        overview.origin(input).map(|origin| origin.to_string().replace(&own_file, "")).unwrap_or_default()
-    };
+    let origin =
+        |input| overview.origin(input).map_or_default(|origin| origin.to_string().replace(&own_file, ""));
 
     let maximum = overview.broker_max;
     let source = origin(InputName::BrokerMax);

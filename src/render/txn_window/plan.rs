@@ -180,7 +180,7 @@ pub(crate) fn write_lines_to_paste(
 ) -> io::Result<()> {
     for file in unique_in_order(lines.iter().map(|line| &line.file)) {
         let lines = unique_in_order(lines.iter().filter(|line| line.file == *file));
-        let place = file.as_ref().map(|file| format!(" yourself in {}", escaped(file))).unwrap_or_default();
+        let place = file.as_ref().map_or_default(|file| format!(" yourself in {}", escaped(file)));
         Page::new(style, out).fill("", "", &format!("Set these lines{place}:"), Style::new())?;
 
         let labels = lines.iter().map(|line| width(&line.label)).max().unwrap_or(0);

@@ -283,9 +283,8 @@ fn describe_headroom(timeout: Millis, answer: &Answer) -> String {
     if timeout >= required && floor > Millis::ZERO && timeout.wide() >= 10 * floor.wide() {
         return format!("{at_ceiling}{} times the floor", (timeout.wide() + floor.wide() / 2) / floor.wide());
     }
-    let factor = Headroom::at_most(timeout.wide(), floor.wide())
-        .map(|factor| factor.format_truncated(3))
-        .unwrap_or_default();
+    let factor =
+        Headroom::at_most(timeout.wide(), floor.wide()).map_or_default(|factor| factor.format_truncated(3));
     let shortfall =
         if timeout < required { format!("; {requested}× headroom needs {required}") } else { String::new() };
     format!("{at_ceiling}{factor} × {floor}{shortfall}")

@@ -101,8 +101,8 @@ fn alt_text(solution: &Solution) -> String {
 
 fn heading(answer: &Answer) -> String {
     let key = answer.timeout_key;
-    let pipeline = answer.pipeline.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
-    let value = answer.timeout().map(|value| format!(" = {}", value.get())).unwrap_or_default();
+    let pipeline = answer.pipeline.as_ref().map_or_default(|name| format!("{name}: "));
+    let value = answer.timeout().map_or_default(|value| format!(" = {}", value.get()));
     format!("{pipeline}{key}{value}")
 }
 

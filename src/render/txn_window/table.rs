@@ -37,7 +37,7 @@ pub(super) fn cells(variation: &Variation, answer: &Answer) -> (Vec<String>, Vec
         .map(|row| {
             let mut cells = vec![row.at.to_string(), row.window.required.to_string(), row.stall.to_string()];
             if shows_visibility {
-                cells.push(row.spare.map(format_margin).unwrap_or_default());
+                cells.push(row.spare.map_or_default(format_margin));
             }
             if shows_broker_max {
                 cells.push(format_margin(Millis::from_wide(

@@ -145,9 +145,7 @@ pub(super) fn detail_rows(solution: &Solution, verbose: bool) -> Vec<Statement> 
     if let Some(present) = present
         && !matches!(advice, Advice::Keep(_))
     {
-        let fails = messages::describe_abort_rate(present, answer)
-            .map(|text| format!("; {text}"))
-            .unwrap_or_default();
+        let fails = messages::describe_abort_rate(present, answer).map_or_default(|text| format!("; {text}"));
         let text = format!(
             "the broker keeps the transaction open for {}{fails}",
             messages::describe_longest_pause(present, answer)
@@ -354,7 +352,7 @@ impl<'a> Page<'a> {
         for note in notes {
             let style = severity_style(note.severity, self.style);
             let word = if note.severity == Severity::Info { "note" } else { note.severity.name() };
-            let rule = note.rule.map(|rule| format!(" [{rule}]")).unwrap_or_default();
+            let rule = note.rule.map_or_default(|rule| format!(" [{rule}]"));
             self.fill(
                 "",
                 MARGIN,

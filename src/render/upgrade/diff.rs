@@ -78,7 +78,7 @@ fn heading(client: &ClientDiff<'_>) -> String {
 fn side_labels(client: &ClientDiff<'_>) -> [String; 2] {
     [0, 1].map(|side| {
         let document = client.given[side].configured;
-        let label = document.title().map(|label| format!(" ({label})")).unwrap_or_default();
+        let label = document.title().map_or_default(|label| format!(" ({label})"));
         format!("{}{label} on {}", document.source().name(), client.on[side])
     })
 }

@@ -125,7 +125,7 @@ pub struct Latencies {
 
 /// An error from reading a latency file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{}{problem}", .line.map(|line| format!("line {line}: ")).unwrap_or_default())]
+#[error("{}{problem}", .line.map_or_default(|line| format!("line {line}: ")))]
 #[non_exhaustive]
 pub struct LatencyError {
     /// The 1-based line number, if the error concerns a single line.
@@ -338,7 +338,7 @@ fn format_sample_count(samples: usize) -> String {
 fn detect_delimiter(text: &str) -> u8 {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'));
     let first = first.unwrap_or_default();
-    [b'\t', b';', b','].into_iter().find(|byte| first.as_bytes().contains(byte)).unwrap_or(b',')
+    *b"\t;,".into_iter().find(|byte| first.as_bytes().contains(byte)).unwrap_or(b',')
 }
 
 fn column_index(first_row: &csv::StringRecord, column: Option<&str>) -> Result<usize, String> {

@@ -71,5 +71,5 @@ pub(super) fn reword_toml_error(message: &str) -> String {
 
 fn lowercase_first_char(text: &str) -> String {
     let mut chars = text.chars();
-    chars.next().map(|first| first.to_lowercase().chain(chars).collect()).unwrap_or_default()
+    chars.next().map_or_default(|first| first.to_lowercase().chain(chars).collect())
 }

@@ -269,7 +269,7 @@ fn parse_allowed_values(name: &str, values: &RequiredValues) -> Result<(KeyId, V
     let is_client_key = |key: &KeyId| ClientType::ALL.into_iter().any(|client| key.is_known_to(client));
     let Some(key) = KeyId::named_in_any_family(name).find(is_client_key) else {
         let suggestion = nearest::closest_name(name, KeyId::all().map(KeyId::name));
-        let hint = suggestion.map(|suggestion| format!("; did you mean `{suggestion}`?")).unwrap_or_default();
+        let hint = suggestion.map_or_default(|suggestion| format!("; did you mean `{suggestion}`?"));
         return Err(format!("unknown client setting `{name}`{hint}"));
     };
 

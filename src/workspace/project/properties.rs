@@ -65,7 +65,7 @@ impl Spanned<Properties> {
             return Err(ProjectError::at(source, at.span().start, message.into()));
         }
 
-        let mut names = environments.as_ref().map(|list| list.value.clone()).unwrap_or_default();
+        let mut names = environments.as_ref().map_or_default(|list| list.value.clone());
         names.sort_by_key(|name| Reverse(name.len()));
         let has_invalid = names.iter().any(|name| name.is_empty() || name.contains(['/', '*', '{', ',']));
         if let Some(at) = environments

@@ -37,8 +37,7 @@ fn rules_predict_rejected_timeouts() {
         ("transaction-timeout-hangs", "org.apache.kafka.common.errors.TimeoutException", "max.block.ms"),
     ];
     for row in rows::<Refusal>("refusals") {
-        let setting =
-            row.timeout.map(|timeout| format!("transaction.timeout.ms={timeout}\n")).unwrap_or_default();
+        let setting = row.timeout.map_or_default(|timeout| format!("transaction.timeout.ms={timeout}\n"));
         let assessment = Assessment::of(row.timeout.map_or(DEFAULT_TIMEOUT, Millis::new), &inputs(10_000, 1));
         let is_rejected = assessment.flaws.iter().any(|problem| {
             matches!(problem, TimeoutProblem::NotPositive | TimeoutProblem::AboveBrokerMax(_))

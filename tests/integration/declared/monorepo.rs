@@ -106,7 +106,10 @@ impl Monorepo {
         };
         let strong_layer = dice.pick(&[0, 1, 2]);
         let declared = Repository::layered(dice, strong_layer);
-        let policy = |dice: &mut Dice| Some(dice.pick(&POLICIES)).filter(|_| dice.pick(&[true, false]));
+        let policy = |dice: &mut Dice| {
+            let policy = dice.pick(&POLICIES);
+            dice.pick(&[true, false]).then_some(policy)
+        };
         Self {
             declared: if has_baseline { declared.with_new_values(dice) } else { declared },
             has_overlays: dice.pick(&[true, false]),

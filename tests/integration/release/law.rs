@@ -80,9 +80,8 @@ impl Case {
             project.write("billing/pom.xml", pom("billing", release));
         }
 
-        let client = |release: Option<Release>| {
-            release.map(|release| format!("client = '{release}'\n")).unwrap_or_default()
-        };
+        let client =
+            |release: Option<Release>| release.map_or_default(|release| format!("client = '{release}'\n"));
         let block = match self.exact {
             Some((Exact::Override, release)) => {
                 format!("[[override]]\npaths = ['teams/orders/**']\nclient = '{release}'\n")

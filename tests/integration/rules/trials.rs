@@ -47,7 +47,7 @@ fn recorded<const COLUMNS: usize>(name: &str) -> Vec<[String; COLUMNS]> {
 fn finding(project: &Project, flags: &str, rule: &str, field: &str) -> String {
     let report = project.run_line(&format!("check {flags} --format json --fail-on info")).json();
     let found = report["findings"].as_array().unwrap().iter().find(|finding| finding["rule"] == rule);
-    found.map(|finding| finding[field].as_str().unwrap().to_owned()).unwrap_or_default()
+    found.map_or_default(|finding| finding[field].as_str().unwrap().to_owned())
 }
 
 fn application(settings: &str) -> Project {

@@ -134,8 +134,7 @@ pub(crate) fn example_files(example: &Value) -> Files {
     let mut config = vec![format!("complete = {complete}")];
     config.extend(client.map(|client| format!("client = '{client}'")));
 
-    let mut files: Files =
-        example.get("files").map(|files| files.clone().try_into().unwrap()).unwrap_or_default();
+    let mut files: Files = example.get("files").map_or_default(|files| files.clone().try_into().unwrap());
     let mut pipeline = Vec::new();
     for (field, role, member) in ROLES {
         let Some(text) = text(field) else { continue };

@@ -45,9 +45,7 @@ impl Case {
     /// Returns the keys of the pipeline that name files, and the files. The first file sets the timeout.
     fn files(&self) -> (&'static str, Vec<(&'static str, String)>) {
         let timeout = |prefix: &str| {
-            self.timeout
-                .map(|seconds| format!("{prefix}transaction.timeout.ms={seconds}000\n"))
-                .unwrap_or_default()
+            self.timeout.map_or_default(|seconds| format!("{prefix}transaction.timeout.ms={seconds}000\n"))
         };
         let (interval, plain) = (self.interval * 1000, format!("transactional.id=a\n{}", timeout("")));
         let consumer = |text: String| if self.has_consumer { text } else { String::new() };
@@ -275,9 +273,7 @@ impl SharedLine {
     /// Returns the files. The pipelines name the first.
     fn files(&self) -> Vec<(&'static str, String)> {
         let line = |prefix: &str, timeout: Option<u32>| {
-            timeout
-                .map(|seconds| format!("{prefix}transaction.timeout.ms={seconds}000\n"))
-                .unwrap_or_default()
+            timeout.map_or_default(|seconds| format!("{prefix}transaction.timeout.ms={seconds}000\n"))
         };
         let loader = |class: &str, timeout: Option<u32>| {
             let put =

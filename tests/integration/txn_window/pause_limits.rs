@@ -363,7 +363,7 @@ proptest! {
         headroom in 1..=2,
         poll in option::of(60_000..500_000_u32),
     ) {
-        let poll = |prefix| poll.map(|value| format!("{prefix}max.poll.interval.ms={value}\n")).unwrap_or_default();
+        let poll = |prefix| poll.map_or_default(|value| format!("{prefix}max.poll.interval.ms={value}\n"));
         let files = match application {
             "plain" => vec![("producer.properties", PRODUCER.to_owned())],
             "loop" => vec![("producer.properties", PRODUCER.to_owned()), ("consumer.properties", CONSUMER.to_owned() + &poll(""))],

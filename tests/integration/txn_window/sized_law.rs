@@ -70,7 +70,7 @@ fn any_case() -> impl Strategy<Value = Case> {
 impl Case {
     fn project(&self) -> Project {
         let id_line = if self.has_id_in_file { "transactional.id=till\n" } else { "" };
-        let timeout_line = self.in_file.map(|timeout| format!("{KEY}={timeout}\n")).unwrap_or_default();
+        let timeout_line = self.in_file.map_or_default(|timeout| format!("{KEY}={timeout}\n"));
         let id = |name| format!("outSettings.put(\"transactional.id\", \"{name}\");\n");
 
         let own_id = if self.has_id_in_file { String::new() } else { id("till") };

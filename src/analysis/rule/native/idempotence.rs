@@ -252,5 +252,5 @@ fn is_set(key: KeyId, cx: &ClientContext<'_>) -> bool {
 
 /// Formats a key and its effective value, such as `acks=1`.
 fn format_setting(key: KeyId, cx: &ClientContext<'_>) -> String {
-    format!("{}={}", key.name(), cx.own.effective.value(key).map(ToString::to_string).unwrap_or_default())
+    format!("{}={}", key.name(), cx.own.effective.value(key).map_or_default(ToString::to_string))
 }

@@ -84,7 +84,7 @@ fn report(
     };
 
     let (argument, text) = message_argument(source, problem, entry);
-    let corrections = entry.map(|entry| corrections(problem, entry)).unwrap_or_default();
+    let corrections = entry.map_or_default(|entry| corrections(problem, entry));
     cx.report_at(rule, entry)
         .highlight(at)
         .keys(keys.chain(dropped_key(kind)))

@@ -379,7 +379,7 @@ fn name_accepted_findings(report: &Report, is_accepted: &[bool], notices: &mut d
     let mut secrets = SecretsCache::new(report);
     for (finding, _) in accepted.iter().take(MAX_NAMED) {
         let source = report.file(finding.file).source();
-        let line = finding.span().map(|span| format!(":{}", source.line_at(span.start))).unwrap_or_default();
+        let line = finding.span().map_or_default(|span| format!(":{}", source.line_at(span.start)));
         let message = secrets.file(finding.file).scrub(&finding.message.to_string()).into_owned();
         notices.note(&format!("{}{line}: accepted {}: {message}", source.name(), finding.rule));
     }

@@ -448,7 +448,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         finding.label = None;
     }
 
-    let mut shortfall = cell.map(|cell| Shortfall::of_loss(&cell.answer)).unwrap_or_default();
+    let mut shortfall = cell.map_or_default(|cell| Shortfall::of_loss(&cell.answer));
     shortfall.loss_reason = Some(reason);
     if now.identity.rendered.is_some() {
         shortfall.environments = sorted_unique(now.environments.clone());
@@ -610,7 +610,7 @@ fn describe_client(losses: &[Loss<'_>]) -> String {
     let names =
         title.into_iter().chain(environment).reduce(|title, environment| format!("{title}, {environment}"));
     let role = before.role.map_or("client", Role::name);
-    let names = names.filter(|names| names != role).map(|names| format!(" ({names})")).unwrap_or_default();
+    let names = names.filter(|names| names != role).map_or_default(|names| format!(" ({names})"));
     format!("the {role}{names}")
 }
 
@@ -623,5 +623,5 @@ fn environments_of_first(losses: &[Loss<'_>]) -> Vec<String> {
 
 /// Returns the end of a reason that names a change of release, if there is one.
 fn release_clause(ChangedClient { before, now, .. }: &ChangedClient) -> String {
-    describe_release_change(before, now).map(|change| format!("; {change}")).unwrap_or_default()
+    describe_release_change(before, now).map_or_default(|change| format!("; {change}"))
 }

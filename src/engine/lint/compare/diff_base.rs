@@ -98,7 +98,7 @@ pub(crate) fn apply(
         pass.run.report.findings[index].add_note(format!("this finding is new because {change}"));
     }
 
-    let inherited = merged.as_ref().map(OtherParent::pairs_since_fork).unwrap_or_default();
+    let inherited = merged.as_ref().map_or_default(OtherParent::pairs_since_fork);
     let changes = Changes::find(&bases, &inherited, &uncompared, &lines, request, pass);
 
     uncompared.report(request, pass, notices);

@@ -48,8 +48,8 @@ pub(super) struct ChangedText {
 
 impl ChangedText {
     pub(super) fn new(path: PathBuf, old: Option<&Source>, now: &Source) -> Self {
-        let connections = old.map(Connections::of).unwrap_or_default();
-        let old_connection_lines = old.map(|old| connections.lines(old)).unwrap_or_default();
+        let connections = old.map_or_default(Connections::of);
+        let old_connection_lines = old.map_or_default(|old| connections.lines(old));
 
         Self { path, source: now.clone(), old: connections, now: Connections::of(now), old_connection_lines }
     }

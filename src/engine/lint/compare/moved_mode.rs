@@ -34,7 +34,7 @@ impl<'a> AddedModes<'a> {
         let mut lines = Vec::new();
         for file in changed {
             let Some(source) = &file.now else { continue };
-            let old_text = file.old.as_ref().map(code_of).unwrap_or_default();
+            let old_text = file.old.as_ref().map_or_default(code_of);
             let old_lines: HashSet<_> = old_text.lines().map(letters).collect();
 
             let text = code_of(source);

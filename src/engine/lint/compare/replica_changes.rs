@@ -8,9 +8,8 @@ use crate::input::evidence::replicas::{MINIMUM, Owner, ReplicaSettings, TOPIC_RE
 pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
     let files = files.iter().filter(|file| file.old.iter().chain(&file.now).any(ReplicaSettings::may_be_in));
     let sides = files.clone().map(|file| [&file.old, &file.now]);
-    let settings: Vec<_> = sides
-        .map(|sides| sides.map(|source| source.as_ref().map(ReplicaSettings::of).unwrap_or_default()))
-        .collect();
+    let settings: Vec<_> =
+        sides.map(|sides| sides.map(|source| source.as_ref().map_or_default(ReplicaSettings::of))).collect();
 
     let added = settings
         .iter()

@@ -171,6 +171,6 @@ fn describe_improvements(client: &ChangedClient) -> Option<String> {
         })
         .collect();
     let role = client.before.role.map_or("client", Role::name);
-    let title = client.now.title().map(|title| format!(" ({title})")).unwrap_or_default();
+    let title = client.now.title().map_or_default(|title| format!(" ({title})"));
     (!changes.is_empty()).then(|| format!("{role}{title}: {}", changes.join(", ")))
 }

@@ -127,9 +127,8 @@ impl MissingFile {
                     _ => None,
                 });
                 let paths: Option<String> = words.collect();
-                let command = paths
-                    .map(|paths| format!(" or run `ackward txn-window {paths}{save}`"))
-                    .unwrap_or_default();
+                let command =
+                    paths.map_or_default(|paths| format!(" or run `ackward txn-window {paths}{save}`"));
                 format!(
                     "if it is now {}, write `{key} = {:?}`{command}; {remove}",
                     shown(only),

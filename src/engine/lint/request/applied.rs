@@ -288,8 +288,7 @@ impl FileSettings {
                 || requested.is_some_and(|spec| matches!(spec.by, SettingSource::Flag(_))),
             notes: requested
                 .and_then(|spec| ReleaseSpec::parse(&spec.value).ok())
-                .map(|spec| spec.notes)
-                .unwrap_or_default(),
+                .map_or_default(|spec| spec.notes),
         })
     }
 

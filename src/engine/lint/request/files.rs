@@ -366,7 +366,7 @@ fn without_root(path: &str) -> PathBuf {
 }
 
 fn link_target(path: &Path) -> String {
-    fs::read_link(path).map(|target| target.to_string_lossy().into_owned()).unwrap_or_default()
+    fs::read_link(path).map_or_default(|target| target.to_string_lossy().into_owned())
 }
 
 #[cfg(test)]

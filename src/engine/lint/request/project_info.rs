@@ -154,7 +154,7 @@ impl ProjectInfo for Lookup {
 
     fn checked_keys(&self, file: &Path) -> Vec<&'static str> {
         let project = self.project(file.parent().unwrap_or(file));
-        let mut keys = project.map(|project| project.checked_keys()).unwrap_or_default();
+        let mut keys = project.map_or_default(|project| project.checked_keys());
 
         if self.options().checks_timeout {
             keys.extend(PAUSE_KEYS.map(KeyId::name));

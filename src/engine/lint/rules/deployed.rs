@@ -218,7 +218,7 @@ impl DeployedClients {
                     path: cache.path(client_of(id).source()),
                     files: paths(id),
                     requested_files: paths(id).into_iter().filter(|path| requested.contains(path)).collect(),
-                    worker_files: worker.map(paths).unwrap_or_default(),
+                    worker_files: worker.map_or_default(paths),
                 });
             }
         }

@@ -46,7 +46,7 @@ impl Sizing {
         let line = removal
             .map(|start| source.line_at(start))
             .or(run.report.position(first).map(|position| position.line));
-        let line = line.map(|line| format!(":{line}")).unwrap_or_default();
+        let line = line.map_or_default(|line| format!(":{line}"));
 
         let advice = if let Some(interval) = poll_interval
             && first.rule == rule_id::POLL_INTERVAL_BELOW_SESSION

@@ -66,7 +66,7 @@ impl<'a> Preview<'a> {
         }
         let Some(finding) = first else { return Ok(None) };
 
-        let help = finding.help().as_deref().map(|help| format!("; {help}")).unwrap_or_default();
+        let help = finding.help().as_deref().map_or_default(|help| format!("; {help}"));
         let text = format!("{}: {}{help}", after.file(finding.file).source().name(), finding.message);
         Ok(Some(SecretsCache::new(&after).file(finding.file).scrub(&text).into_owned()))
     }

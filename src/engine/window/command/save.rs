@@ -150,7 +150,7 @@ impl Sizing {
         let window_files = WindowFiles::new(self, &clients, has_profile)?;
         let mut targets: Vec<Target> = Vec::new();
         for query in clients {
-            let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
+            let files = query.writer().map_or_default(|writer| self.files_of(writer));
             if let Some(covering) = targets.iter_mut().find(|target| target.covers(query, &files)) {
                 let local = self.local_files(query, &self.named_files(query, None), &covering.config);
                 covering.keep_needed_inputs(&self.inputs_to_save(query, &local, &|path| slash_path(path)));

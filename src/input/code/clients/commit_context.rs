@@ -59,7 +59,7 @@ impl CommitContext<'_> {
 
         let mut answer = None;
         for &file in self.sources.iter().filter(|file| file.mentions(name, |_| true)) {
-            let scopes = file.unit().map(|unit| Scope::all(unit)).unwrap_or_default();
+            let scopes = file.unit().map_or_default(|unit| Scope::all(unit));
             for scope in
                 scopes.iter().filter(|scope| scope.function.is_none_or(|caller| caller.name != *name))
             {

@@ -26,7 +26,7 @@ pub(super) fn offset_links(code: &CodeClient, module: &Module<'_>) -> Vec<Offset
     }
     let indices = SENDS.map(|name| module.files_mentioning(name)).concat();
     for file in indices.into_iter().map(|index| &module.sources[index]).filter(|file| !file.is_test) {
-        let scopes = file.unit().map(|unit| Scope::all(unit)).unwrap_or_default();
+        let scopes = file.unit().map_or_default(|unit| Scope::all(unit));
         for scope in &scopes {
             let calls = || scope.expressions().filter_map(Call::of);
             for send in calls().filter(|call| SENDS.contains(&call.name)) {

@@ -147,7 +147,7 @@ fn find_commits(
 
     let mut commits = Vec::new();
     for &file in sources.iter().filter(|file| file.source.contains_any(methods.commits)) {
-        let scopes = file.unit().map(|unit| Scope::all(unit)).unwrap_or_default();
+        let scopes = file.unit().map_or_default(|unit| Scope::all(unit));
         for scope in &scopes {
             for expression in scope.expressions() {
                 let place = CodePlace { file, scope, expression };

@@ -204,7 +204,7 @@ impl<'a> PollLoop<'a> {
     fn hands_records_over(&self) -> bool {
         let is_task = |task: &&Expr| matches!(task.kind, ExprKind::Lambda(_));
         let is_executor = |receiver: &Expr| {
-            let name = receiver.last_name().map(|name| name.to_ascii_lowercase()).unwrap_or_default();
+            let name = receiver.last_name().map_or_default(|name| name.to_ascii_lowercase());
             name.contains("executor") || name.contains("pool")
         };
         let may_wait = |call: Call<'_>| {

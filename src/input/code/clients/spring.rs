@@ -46,8 +46,7 @@ impl Assembler for ApplicationsWithCode {
         }
         let module = path.parent().and_then(|directory| module_root(directory, files));
         module
-            .map(|module| files.cached(&module, || ApplicationRoots::of(&module, files)).0.clone())
-            .unwrap_or_default()
+            .map_or_default(|module| files.cached(&module, || ApplicationRoots::of(&module, files)).0.clone())
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {

@@ -350,7 +350,7 @@ impl Machine<'_> {
             (None, None) => self.escape_to_unknown(&call.values(), call.location),
         };
         // Each trait is initialized once.
-        let constructed = superclass.map(|superclass| self.resolver.lineage(&superclass)).unwrap_or_default();
+        let constructed = superclass.map_or_default(|superclass| self.resolver.lineage(&superclass));
         for class in self.resolver.lineage(&class).iter().rev().filter(|class| !constructed.contains(class)) {
             self.in_frame(Frame::new(class.clone(), this.clone()), |machine| {
                 machine.eval_block(&class.initializer)

@@ -97,7 +97,7 @@ pub(super) fn lower_variables(lowering: &mut Lowering<'_>, node: Node<'_>) -> Ve
     let mut variables = Vec::new();
     for spec in declaration_specs(node) {
         let value_list = spec.child_by_field_name("value");
-        let mut values = value_list.map(children).unwrap_or_default().into_iter();
+        let mut values = value_list.map_or_default(children).into_iter();
         for name in children_in_field(spec, "name") {
             // A declaration without values gives each variable the zero value of its type.
             let zero = match lowering.field_text(spec, "type") {
@@ -138,7 +138,7 @@ pub(super) fn declared_type(lowering: &Lowering<'_>, node: Node<'_>) -> Option<N
 
 /// Lowers a function, method or function literal.
 pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Function {
-    let list = |field| node.child_by_field_name(field).map(children).unwrap_or_default();
+    let list = |field| node.child_by_field_name(field).map_or_default(children);
     let name = lowering.field_text(node, "name").unwrap_or_else(|| "func".into());
     let at = span(node);
     let receiver = list("receiver").pop();

@@ -88,7 +88,7 @@ fn lower_assignment_pairs<'t>(
     steps: &mut Vec<Expr>,
 ) -> Vec<(Node<'t>, Expr)> {
     let [targets, values] =
-        ["left", "right"].map(|side| node.child_by_field_name(side).map(children).unwrap_or_default());
+        ["left", "right"].map(|side| node.child_by_field_name(side).map_or_default(children));
     let mut values = lowering.lower_all(&values);
     if values.len() > 1 {
         for (index, value) in values.iter_mut().enumerate() {
@@ -130,7 +130,7 @@ fn lower_assignment(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr>
 
 fn lower_return(lowering: &mut Lowering<'_>, node: Node<'_>) -> Expr {
     let at = span(node);
-    let mut values = lowering.lower_all(&children(node).pop().map(children).unwrap_or_default());
+    let mut values = lowering.lower_all(&children(node).pop().map_or_default(children));
     // `return nil, err`: the caller does not use the first result.
     if matches!(&values[..], [first, .., last] if is_zero(first) && !is_zero(last))
         && returns_error(lowering, node)
@@ -202,7 +202,7 @@ fn lower_loop(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     Some(match header.kind() {
         "range_clause" => {
             let mut variables =
-                header.child_by_field_name("left").map(|left| lowering.identifiers(left)).unwrap_or_default();
+                header.child_by_field_name("left").map_or_default(|left| lowering.identifiers(left));
             // A single variable takes the key or the index.
             variables.resize(2, "_".into());
             ExprKind::Loop(variables, lowering.lower_child(header, "right")?.into(), body.into()).at(at)

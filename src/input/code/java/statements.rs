@@ -174,7 +174,7 @@ fn lower_switch(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 
 fn lower_try(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<ExprKind> {
     let at = span(node);
-    let mut body = cx.lower_all(&node.child_by_field_name("resources").map(children).unwrap_or_default());
+    let mut body = cx.lower_all(&node.child_by_field_name("resources").map_or_default(children));
     body.push(cx.lower_child(node, "body")?);
     let handler = |clause| {
         let exception =

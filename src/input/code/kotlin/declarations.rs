@@ -221,11 +221,9 @@ fn lower_constructor(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> 
     } else {
         ExprKind::Super
     };
-    let first = ExprKind::Call(
-        callee.at(at).into(),
-        delegation.map(|call| lower_arguments(cx, call)).unwrap_or_default(),
-    )
-    .at(at);
+    let first =
+        ExprKind::Call(callee.at(at).into(), delegation.map_or_default(|call| lower_arguments(cx, call)))
+            .at(at);
     let body = ExprKind::Block(vec![first, cx.lower_optional(child(node, "block"), node)]).at(at);
     Some(Function { body: Some(body), ..lower_signature(cx, node)? })
 }
@@ -242,8 +240,7 @@ fn lower_signature(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> {
                 function.rest = Some(lower_variable(cx, part)?.name);
             }
             "parameter" => {
-                let annotations =
-                    pending_modifiers.take().map(|list| lower_annotations(cx, list)).unwrap_or_default();
+                let annotations = pending_modifiers.take().map_or_default(|list| lower_annotations(cx, list));
                 function.parameters.push(Field {
                     modifiers: Modifiers { annotations, ..Modifiers::default() },
                     ..lower_variable(cx, part)?

@@ -196,7 +196,7 @@ fn lower_lambda(cx: &mut Lowering<'_>, node: Node<'_>, label: Name) -> Expr {
     let uses_it =
         || body.descendants().any(|part| matches!(&part.kind, ExprKind::Name(name) if &**name == "it"));
     if list.is_some() || !uses_it() {
-        return Expr::lambda(list.map(|list| bound_names(cx, list)).unwrap_or_default(), body);
+        return Expr::lambda(list.map_or_default(|list| bound_names(cx, list)), body);
     }
     // A lambda that gets no argument sees the `it` of the lambda around it.
     let it = Field { name: "it".into(), default: Some(Expr::path("it", at)), ..Field::default() };

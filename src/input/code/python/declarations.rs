@@ -111,7 +111,7 @@ fn add_class(
     node: Node<'_>,
     mut modifiers: Modifiers,
 ) -> Option<()> {
-    let bases = node.child_by_field_name("superclasses").map(children).unwrap_or_default();
+    let bases = node.child_by_field_name("superclasses").map_or_default(children);
     let (keywords, bases): (Vec<_>, Vec<_>) =
         bases.into_iter().partition(|base| base.kind() == "keyword_argument");
     // A metaclass can do whatever a decorator can.
@@ -213,7 +213,7 @@ pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Opt
     let mut function =
         Function { name: lowering.field_text(node, "name").unwrap_or_default(), ..Function::default() };
     let mut declared = BTreeSet::new();
-    for parameter in node.child_by_field_name("parameters").map(children).unwrap_or_default() {
+    for parameter in node.child_by_field_name("parameters").map_or_default(children) {
         let Some(name) = lowering.identifiers(parameter).into_iter().next() else { continue };
         declared.insert(name.clone());
         match lowering.text(parameter).bytes().take_while(|byte| *byte == b'*').count() {

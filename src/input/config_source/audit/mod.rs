@@ -79,7 +79,7 @@ impl Audit {
     #[cfg(feature = "tree-sitter")]
     pub(crate) fn for_code(&self, name: &str, value: Option<&str>, at: &FileSpan) -> Vec<Caveat> {
         let row = self.row("code", name).filter(|row| !value.is_some_and(|value| row.is_harmless(value)));
-        row.map(|row| row.caveats(at)).unwrap_or_default()
+        row.map_or_default(|row| row.caveats(at))
     }
 
     pub(crate) fn is_outdated(&self, versions: &Versions) -> bool {

@@ -140,7 +140,7 @@ fn settings_files(service: &Service) -> Files {
         for profile in [None].into_iter().chain(in_order(service, service.profiles.iter().copied().map(Some)))
         {
             let entries = framework_entries(service, profile.map_or(Layer::Base, Layer::Profile));
-            let suffix = profile.map(|name| format!("-{name}")).unwrap_or_default();
+            let suffix = profile.map_or_default(|name| format!("-{name}"));
             let (ending, text) = match (service.kind, service.format, profile) {
                 (Kind::Quarkus, Format::Properties, Some(name)) => {
                     (".properties".into(), lines(&entries, |key, value| format!("%{name}.{key}={value}")))

@@ -235,7 +235,7 @@ fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashS
 
     // In a file that no reader parsed, the nearest comment counts, unless its line names only another role.
     let is_other_role = |line: usize| {
-        let text = source.line_span(line).map(|span| source.text(span).to_lowercase()).unwrap_or_default();
+        let text = source.line_span(line).map_or_default(|span| source.text(span).to_lowercase());
         let names = |role: Role| text.contains(role.name());
         evidence
             .role

@@ -35,7 +35,7 @@ pub(crate) fn assemble_declared<'a>(
     let blocks = blocks_of(&directories, lookup);
     // A base revision also uses the current blocks for the files that its own do not match. Adding a block therefore
     // does not stop a commit.
-    let later_blocks = lookup.current.as_deref().map(|now| blocks_of(&directories, now)).unwrap_or_default();
+    let later_blocks = lookup.current.as_deref().map_or_default(|now| blocks_of(&directories, now));
     if blocks.is_empty() && later_blocks.is_empty() {
         return Ok(HashSet::new());
     }

@@ -229,7 +229,7 @@ fn move_to_manifest(
     finding.at = None;
 
     if file.render.output.is_ok() {
-        let text = setting.map(|setting| format!("`{}` ", setting.quote())).unwrap_or_default();
+        let text = setting.map_or_default(|setting| format!("`{}` ", setting.quote()));
         finding.message.remark(format!("{text}in {}", file.title()));
     }
 }

@@ -227,7 +227,7 @@ fn failure_notes(renders: &[Arc<Render>], files: &Files) -> Vec<String> {
     let groups = group_by_key(renders.iter().filter_map(|render| {
         let unit = &render.unit;
         let cause = render.output.as_ref().err()?.as_str();
-        let values = unit.values.last().map(|path| format!(" with {}", files.name(path))).unwrap_or_default();
+        let values = unit.values.last().map_or_default(|path| format!(" with {}", files.name(path)));
         let without_place =
             cause.strip_suffix(')').and_then(|rest| rest.rsplit_once(" (")).map_or(cause, |(start, _)| start);
         Some((without_place, (files.name(&unit.manifest) + &values, cause)))
@@ -258,7 +258,7 @@ fn render_all(units: Units, renderer: &Arc<Renderer>, files: &Files) -> Result<V
         let (inputs, output) = match unit.inputs(&root_of(&unit.manifest, files), &**file_system) {
             Ok(inputs) => (inputs, Ok(Arc::default())),
             Err(refusal) => {
-                let line = refusal.line.map(|line| format!(":{line}")).unwrap_or_default();
+                let line = refusal.line.map_or_default(|line| format!(":{line}"));
                 (requested, Err(format!("{} ({}{line})", refusal.reason, files.name(&refusal.file))))
             }
         };

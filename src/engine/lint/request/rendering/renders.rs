@@ -132,7 +132,7 @@ impl RenderedFile {
 
     /// Identifies the environment, or a container in it, across revisions.
     pub(crate) fn container_id(&self, container: Option<&ContainerId>) -> ContainerId {
-        let workload = container.map(|id| format!("{}, ", id.environment)).unwrap_or_default();
+        let workload = container.map_or_default(|id| format!("{}, ", id.environment));
         ContainerId {
             environment: format!("{workload}environment {}", self.environment.name),
             name: container.and_then(|id| id.name.clone()),

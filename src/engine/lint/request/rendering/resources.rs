@@ -43,7 +43,7 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
 
         // Trace the resource to the template or base that declares it.
         let mut resource = first_resource(text);
-        let deployed_name = resource.as_ref().map(|(_, name)| name.clone()).unwrap_or_default();
+        let deployed_name = resource.as_ref().map_or_default(|(_, name)| name.clone());
         let (origin, name) = match (unit.tool, &resource) {
             (Tool::Helm, _) => (template(text, render), without_stage(&deployed_name, render)),
             (Tool::Kustomize, Some((kind, name))) => declaration(kind, name, render, files).unzip(),
