@@ -126,7 +126,7 @@ impl Finding {
             lowered: None,
             lacks_first_key: false,
             shortfall: None,
-            client: ClientId { file: file, part: 0 },
+            client: ClientId { file, part: 0 },
             also_in: Vec::new(),
             is_affected: true,
             public_values: Vec::new(),

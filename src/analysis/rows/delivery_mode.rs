@@ -3,7 +3,7 @@
 use crate::{
     analysis::rule::PROCESSING_GUARANTEE,
     base::source::FileSpan,
-    input::client::{Host, LayeredClient},
+    input::client::{ClientEntry, Host, LayeredClient},
     kafka::Role,
     model::resolve::ResolvedClient,
 };
@@ -33,7 +33,7 @@ impl DeliveryMode {
             return Self::Unknown;
         }
 
-        let line = client.configured.last(PROCESSING_GUARANTEE).filter(|entry| entry.has_text());
+        let line = client.configured.last(PROCESSING_GUARANTEE).filter(ClientEntry::has_text);
         let Some(line) = line else { return Self::Unset };
         match line.known_value().map(str::trim) {
             Some("exactly_once" | "exactly_once_beta" | "exactly_once_v2") => Self::ExactlyOnce(line.into()),

@@ -61,7 +61,7 @@ pub(crate) fn report_uncommitted_reads(
     let configured = part.input.client;
     if !configured.is_whole_file() {
         for key in &mut finding.keys {
-            if let Some(entry) = configured.last(key).filter(|entry| entry.has_text()) {
+            if let Some(entry) = configured.last(key).filter(ClientEntry::has_text) {
                 *key = entry.raw_key().into();
             }
         }
@@ -79,7 +79,7 @@ fn finding_on_release(
 ) -> Option<Finding> {
     let status = client.guarantee_status(ReadCommitted);
     let configured = client.configured;
-    let entry = status.entry.map(|index| configured.entry(index)).filter(|entry| entry.has_text());
+    let entry = status.entry.map(|index| configured.entry(index)).filter(ClientEntry::has_text);
     let name = entry.map_or(status.key.name(), |entry| entry.key);
 
     let mut details = Details::new([(Argument::Owner, writer.into())]);

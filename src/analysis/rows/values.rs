@@ -68,7 +68,7 @@ impl RowValue {
         let definition = setting.definition;
         let is_default = setting.by.is_none() && setting.value == definition.default.value();
         let is_written = client.effective.is_set(definition.key);
-        let entry = client.entry(definition.key).filter(|entry| entry.has_text());
+        let entry = client.entry(definition.key).filter(ClientEntry::has_text);
         Self {
             definition,
             state: if is_default { State::Default } else { State::of(&setting.value) },

@@ -120,7 +120,7 @@ impl SavedWindows {
 
         for (writer, reason) in self.left_out() {
             let Some(file) = inventory.id_named(&input_at(writer, request).shown) else { continue };
-            results.gaps.push((ClientId { file: file, part: 0 }, window_gap(reason)));
+            results.gaps.push((ClientId { file, part: 0 }, window_gap(reason)));
         }
 
         let writers: BTreeSet<_> = self.writers().collect();
@@ -135,7 +135,7 @@ impl SavedWindows {
         let mut checked = Vec::new();
         for (located, input, client) in &clients {
             results.sized.insert(client.listed.id());
-            let in_writer = inventory.id_named(&input.shown).map(|file| ClientId { file: file, part: 0 });
+            let in_writer = inventory.id_named(&input.shown).map(|file| ClientId { file, part: 0 });
             let Some(id) = client.id.or(in_writer) else { continue };
 
             let saved = SavedClient { located, client, id, window: client.judge() };

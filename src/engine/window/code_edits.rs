@@ -83,5 +83,5 @@ pub(super) fn replace_arithmetic(entry: ClientEntry<'_>, value: &str) -> Option<
     // An expression that was converted to a string is replaced with a string.
     let text = if numbers == expression { value.to_owned() } else { format!("\"{value}\"") };
     let is_arithmetic = numbers.chars().all(|c| c.is_ascii_digit() || " *+()_L".contains(c));
-    is_arithmetic.then(|| (source, Change { span, text }))
+    is_arithmetic.then_some((source, Change { span, text }))
 }

@@ -178,7 +178,7 @@ fn embedded_file_clients(offset: usize, files: &[&LayeredClient], gaps: &mut Vec
 
 /// Expands the application settings in a standalone environment file (one that no container loads) into Kafka
 /// clients.
-pub(crate) fn bind_env_file(file: ParsedFile) -> ParsedFile {
+pub(crate) fn bind_env_file(file: &ParsedFile) -> ParsedFile {
     let (applications, others): (Vec<_>, Vec<_>) =
         file.parts().iter().cloned().partition(|part| part.client_kind() == Some(ClientKind::Application));
     let clients = applications.iter().flat_map(|part| environment_clients(&container_from_entries(part)));

@@ -1,6 +1,6 @@
 //! The entries of a client, and how to find them by key or position.
 
-use std::{borrow::Cow, fmt, ops::Range};
+use std::{borrow::Cow, fmt, ops::Range, sync::Arc};
 
 use super::{
     layer::ClientLayer,
@@ -346,7 +346,7 @@ impl From<ClientEntry<'_>> for FileSpan {
 impl Gap {
     /// Places the gap at the key of `entry`.
     pub(crate) fn at_key(self, entry: ClientEntry<'_>) -> Self {
-        let other_file = (!entry.is_in_own_file()).then(|| entry.source().name().to_owned());
+        let other_file = (!entry.is_in_own_file()).then(|| Arc::new(entry.source().name().to_owned()));
         Self { other_file, ..self.at(entry.key_span) }
     }
 }

@@ -1,5 +1,7 @@
 //! Records of settings that a reader could not check. Every gap is listed under `not_checked`.
 
+use std::sync::Arc;
+
 use super::gap_kind::GapKind;
 use crate::{base::source::Span, base::version::Version, kafka::Role};
 
@@ -34,7 +36,7 @@ pub(crate) struct Gap {
     /// Whether `--render` would read the settings.
     pub(crate) needs_rendering: bool,
     /// The name of the file that `span` is in, if it is not the one that lists the client.
-    pub(crate) other_file: Option<String>,
+    pub(crate) other_file: Option<Arc<String>>,
 }
 
 impl Gap {

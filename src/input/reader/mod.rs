@@ -93,7 +93,7 @@ pub(crate) fn parse_with_neighbours(
     }
 
     if env::is_env_file_name(source.file_name()) || (source.name() == STDIN && has_only_variables(&source)) {
-        return bind_env_file(env::read(&source, image));
+        return bind_env_file(&env::read(&source, image));
     }
     if let Some(document) = unsupported::read(&source) {
         return document.into();

@@ -12,7 +12,7 @@ use crate::{
         load::inventory::Inventory,
         rules::{assumptions::Assumptions, context::Context},
     },
-    input::client::{EvidenceLevel, Host},
+    input::client::{ClientEntry, EvidenceLevel, Host},
     kafka::{DeliveryGuarantee::ReadCommitted, key},
 };
 
@@ -93,7 +93,7 @@ impl<'a> ReaderFindings<'a> {
         let index = writer.row.releases.newest().and_then(|release| {
             participants[0].resolve(release, |_, client| Some(client.entry(key::TRANSACTIONAL_ID)?.index))?
         });
-        let entry = index.map(|index| configured.entry(index)).filter(|entry| entry.has_text());
+        let entry = index.map(|index| configured.entry(index)).filter(ClientEntry::has_text);
         // The baseline entry of a plain pair has the keys of both clients.
         if configured.is_whole_file() && writer.row.inner.is_none() {
             finding.keys.extend(entry.map(|entry| entry.key.into()));
@@ -143,7 +143,7 @@ impl<'a> ReaderFindings<'a> {
             let loaded_files = layers.filter_map(|layer| self.inventory.id_of(layer.source()));
 
             for file in loaded_files.filter(|file| files[*file].plain_role(0).is_some()) {
-                let loaded = ClientId { file: file, part: 0 };
+                let loaded = ClientId { file, part: 0 };
                 let Some(in_file) = self.by_client.get(&loaded) else { continue };
                 let is_file_kept = in_file.severity >= in_code.severity;
                 repeats.push(if is_file_kept { *id } else { loaded });

@@ -131,8 +131,7 @@ impl<'a> PipelineClients<'a> {
         let mut clients: Vec<_> = by_window.flat_map(|writer| clients_of(writer.row, inventory)).collect();
 
         if file.plain_role(0).is_some() && self.writers.iter().any(|writer| writer.row.call.is_some()) {
-            clients
-                .extend(inventory.id_of(file.parsed.source()).map(|file| ClientId { file: file, part: 0 }));
+            clients.extend(inventory.id_of(file.parsed.source()).map(|file| ClientId { file, part: 0 }));
         }
         clients
     }

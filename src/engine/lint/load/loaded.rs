@@ -235,7 +235,7 @@ pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (Cli
             && !file.task.is_test(&file.task.applied.project.here)
     });
     let parts = files.flat_map(|(file, loaded)| {
-        loaded.parts().iter().enumerate().map(move |(part, client)| (ClientId { file: file, part }, client))
+        loaded.parts().iter().enumerate().map(move |(part, client)| (ClientId { file, part }, client))
     });
     parts
         .filter_map(|(id, part)| Some((id, part.layered()?)))

@@ -25,7 +25,7 @@ impl<'a> LoaderIndex<'a> {
                     continue;
                 };
                 for name in sorted_unique(layered.whole_files().map(Source::name)) {
-                    by_file.entry(name).or_default().push(ClientId { file: file, part });
+                    by_file.entry(name).or_default().push(ClientId { file, part });
                 }
             }
         }

@@ -106,5 +106,5 @@ fn setting<'a>(
     let may_have_prefix = drops_prefix && KeyId::named(name).is_none();
     let unprefixed = if may_have_prefix { split_own_name(name) } else { None };
     let key = unprefixed.map_or(name, |(_, key)| key.name()).replace(['.', '-', '_'], "").to_lowercase();
-    (key, entry.filter(|entry| entry.has_text()).map(|entry| entry.marked_value().trim()))
+    (key, entry.filter(ClientEntry::has_text).map(|entry| entry.marked_value().trim()))
 }

@@ -146,7 +146,7 @@ fn multi_file_applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<Cli
     for (file, loaded) in checked_files(files) {
         for (part, client) in loaded.parts().iter().enumerate() {
             if let Some(name) = client.layered().and_then(|layered| layered.application.id.as_deref()) {
-                members.push(((name, client.profile()), ClientId { file: file, part }));
+                members.push(((name, client.profile()), ClientId { file, part }));
             }
         }
     }

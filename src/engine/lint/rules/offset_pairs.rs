@@ -41,7 +41,7 @@ impl<'a> ServiceClients<'a> {
                     continue;
                 }
 
-                let id = ClientId { file: file, part };
+                let id = ClientId { file, part };
                 let roles = loaded.client(id).classification.roles();
                 let members = roles.into_iter().map(|role| Member { id, role, configured: client });
                 services.entry(&*client.identity().service).or_default().extend(members);
@@ -98,7 +98,7 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
         match links.find(|link| link.route == *route) {
             Some(link) if link.is_certain => certain.push(peer.id),
             Some(_) if role == Role::Consumer || peer.configured.has_transactional_id() => {
-                possible.push(peer)
+                possible.push(peer);
             }
             _ => {}
         }

@@ -141,7 +141,7 @@ impl ClientBuilder<'_> {
         let is_own = |name: &str| declared.own_files().any(|source| source.name() == name);
         let suits =
             |other: Option<Role>| role.and_then(Role::client).is_none() || other.is_none() || other == role;
-        gaps.retain(|gap| suits(gap.role) || gap.other_file.as_deref().is_none_or(is_own));
+        gaps.retain(|gap| suits(gap.role) || gap.other_file.as_ref().is_none_or(|name| is_own(name)));
         clients.retain(|client| {
             client.has_whole_files
                 || client.settings().filter_map(LayerSetting::location).any(|at| is_own(at.source().name()))
