@@ -338,7 +338,7 @@ fn format_sample_count(samples: usize) -> String {
 fn detect_delimiter(text: &str) -> u8 {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'));
     let first = first.unwrap_or_default();
-    *b"\t;,".into_iter().find(|byte| first.as_bytes().contains(byte)).unwrap_or(b',')
+    b"\t;,".iter().copied().find(|byte| first.as_bytes().contains(byte)).unwrap_or(b',')
 }
 
 fn column_index(first_row: &csv::StringRecord, column: Option<&str>) -> Result<usize, String> {
