@@ -61,7 +61,7 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
 
 /// A setting under the cursor.
 struct HoverTarget<'a> {
-    /// The key in the client's document, which may have a prefix such as `producer.`.
+    /// The key of the client's entry, which may have a prefix such as `producer.`.
     key: &'a str,
     /// The key as it is spelled in the file.
     raw_key: &'a str,

@@ -56,14 +56,14 @@ impl FamilyHints<'_> {
 
         let is_nested = matches!(file.syntax(), Syntax::Json | Syntax::Yaml) && !file.whole().is_part();
         let mut clients = if is_nested {
-            self.clients_in_nested_document(file)
+            self.clients_in_nested_file(file)
         } else if file.parts().is_empty() {
-            self.clients_in_flat_document(file.whole())
+            self.clients_in_flat_settings(file.whole())
         } else {
             Vec::new()
         };
         let mut replacements: Vec<Vec<LayeredClient>> =
-            file.parts().iter().map(|part| self.clients_in_flat_document(part)).collect();
+            file.parts().iter().map(|part| self.clients_in_flat_settings(part)).collect();
         if clients.is_empty() && replacements.iter().all(Vec::is_empty) {
             return None;
         }
@@ -88,7 +88,7 @@ impl FamilyHints<'_> {
 
     /// Finds the non-Java clients in a properties or INI file, or in a part whose client kind is
     /// unknown.
-    fn clients_in_flat_document(&self, client: &Client) -> Vec<LayeredClient> {
+    fn clients_in_flat_settings(&self, client: &Client) -> Vec<LayeredClient> {
         let is_plain = client.client_kind().is_none()
             && client.declared().is_none()
             && client.layered().is_none_or(LayeredClient::is_plain);
@@ -172,7 +172,7 @@ impl FamilyHints<'_> {
         (is_likely && !has_java_key() && !classification.is_scala).then_some(ClientLibrary::LibrdkafkaOrJava)
     }
 
-    fn clients_in_nested_document(&self, file: &ParsedFile) -> Vec<LayeredClient> {
+    fn clients_in_nested_file(&self, file: &ParsedFile) -> Vec<LayeredClient> {
         let is_dotnet = dotnet::is_appsettings_name(file.whole().file_name());
         let is_candidate = || {
             may_configure_librdkafka(file.whole())

@@ -12,7 +12,7 @@ use crate::{
     model::effective::{Effective, Refusal},
 };
 
-/// Redacts secrets in one client's keys. The document is scanned for secrets lazily, at the first key that no
+/// Redacts secrets in one client's keys. The file is scanned for secrets lazily, at the first key that no
 /// library defines.
 pub(super) struct KeyFilter<'a> {
     client: &'a Client,
@@ -35,7 +35,7 @@ impl<'a> KeyFilter<'a> {
     /// Returns the key that prevents the client from starting, with secrets hidden.
     ///
     /// The key may be a stray line of a secret. Detecting that requires the whole file, because a client's
-    /// document omits malformed lines.
+    /// client omits malformed lines.
     pub(super) fn refusal_key(&self, effective: &Effective<'_>, refusal: &Refusal) -> Option<String> {
         let key = effective.refusal_key(refusal)?;
         let source = self.client.source();

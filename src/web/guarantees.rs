@@ -36,12 +36,12 @@ struct GuaranteeCell {
 }
 
 /// Lists the guarantees of each producer and consumer in a file.
-pub(super) fn list(task: &Task, document: &ParsedFile) -> Vec<ClientGuarantees> {
-    let classification = task.classify(document);
-    if !classification.is_checked() || document.is_skipped() {
+pub(super) fn list(task: &Task, parsed: &ParsedFile) -> Vec<ClientGuarantees> {
+    let classification = task.classify(parsed);
+    if !classification.is_checked() || parsed.is_skipped() {
         return Vec::new();
     }
-    let file = File { id: FileId(0), parsed: document, classification: &classification };
+    let file = File { id: FileId(0), parsed, classification: &classification };
     let target = CheckTarget {
         is_role_given: task.applied.role.is_some(),
         ..CheckTarget::new(file, task.applied.clients)

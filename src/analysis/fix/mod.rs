@@ -35,16 +35,16 @@ const MAX_ROUNDS: usize = 100;
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct FixedDocument {
-    /// The final document, which is the original if nothing was fixed.
+    /// The final file, which is the original if nothing was fixed.
     pub parsed: Arc<ParsedFile>,
     /// The rules whose fixes were applied, one for each fix.
     pub applied: Vec<&'static str>,
-    /// The rules whose fixes undo each other. If there are any, the document is unchanged.
+    /// The rules whose fixes undo each other. If there are any, the file is unchanged.
     pub circular: Vec<&'static str>,
 }
 
-/// Applies the fixes of `findings` to a document, whose id must be `FileId(0)`, and lints it again until no
-/// fix is left. If a fix would change an unrelated setting, the document is returned unchanged.
+/// Applies the fixes of `findings` to a file, whose id must be `FileId(0)`, and lints it again until no
+/// fix is left. If a fix would change an unrelated setting, the file is returned unchanged.
 pub fn fix_until_stable(
     file: &Arc<ParsedFile>,
     findings: &[Finding],

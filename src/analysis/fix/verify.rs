@@ -72,7 +72,7 @@ pub(crate) fn verify(
         return Err(SideEffect::Anchor(line));
     }
     compare_settings(before, after, edits, reported).or_else(|_| {
-        // The two documents may have been parsed with different neighbouring files, so retry with each in
+        // The two files may have been parsed with different neighbouring files, so retry with each in
         // isolation.
         let [before, after] = [before, after].map(|file| reader::read(file.source().clone()));
         compare_settings(&before, &after, edits, reported)

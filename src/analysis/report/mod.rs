@@ -50,7 +50,7 @@ pub(crate) const MAX_FINDINGS: usize = 1000;
 
 /// The result of a `check` run, and the input of every output format.
 ///
-/// A report keeps the checked documents together with the findings, which refer to them by index, so that
+/// A report keeps the checked files together with the findings, which refer to them by `FileId`, so that
 /// renderers can compute positions, show snippets and redact secrets without reading the files again.
 #[derive(Clone, Default, Debug)]
 #[non_exhaustive]

@@ -168,7 +168,7 @@ fn group_by_application<'a>(
         let client = part.subject.client;
         let name = client.layered().and_then(|layered| layered.application.id.as_deref());
         let is_member = name.is_some() || client.client_kind().is_some_and(ClientKind::is_application_client);
-        let key = (client.profile(), name, client.application());
+        let key = (client.profile(), name, client.application_offset());
         is_member.then(|| (key, part.with_declared_releases(options)))
     });
     group_by_key(members).into_iter().filter(|(_, members)| members.len() > 1).map(|(_, members)| members)

@@ -21,7 +21,7 @@ pub(super) enum Completeness {
 }
 
 impl Completeness {
-    /// Estimates the completeness of a document from its entries. `keys` has the client key of each entry.
+    /// Estimates the completeness of a client from its entries. `keys` has the client key of each entry.
     pub(super) fn of(client: &Client, keys: &[Option<KeyId>]) -> Self {
         let entries = client.entries().zip(keys.iter().copied());
         let is_address = |key| matches!(key, Some(key::BOOTSTRAP_SERVERS | key::BOOTSTRAP_CONTROLLERS));

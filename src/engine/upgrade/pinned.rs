@@ -22,7 +22,7 @@ use crate::{
 
 /// A file after the insertion of pins, the settings that preserve its clients' behaviour.
 pub struct PinnedFile {
-    /// The edited document.
+    /// The edited file.
     pub parsed: ParsedFile,
     /// The inserted lines, in file order.
     pub added: Vec<AddedLines>,
@@ -105,7 +105,7 @@ impl PinInsertion<'_> {
         self.target(file).is_some_and(|(part, key)| part.last(&key).is_some())
     }
 
-    /// Returns the document that takes the pin, and its key there. For a declared client, that is its last own file.
+    /// Returns the client that takes the pin, and its key there. For a declared client, that is its last own file.
     fn target<'d>(&self, file: &'d ParsedFile) -> Option<(&'d Client, String)> {
         let client = self.part.client;
         match client.declared() {

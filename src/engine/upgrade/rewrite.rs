@@ -20,7 +20,7 @@ pub struct RewriteOptions {
 }
 
 impl RewriteOptions {
-    /// Returns the edited document. A pin that cannot be inserted in the file's syntax is omitted.
+    /// Returns the edited file. A pin that cannot be inserted in the file's syntax is omitted.
     pub fn apply(self, file: &ParsedFile, clients: &[ClientUpgrade<'_>]) -> ParsedFile {
         let mut current = file.clone();
         if self.adopt {

@@ -72,7 +72,7 @@ pub struct UpgradeOptions {
 
 /// The loaded files of an upgrade, each with its current and target release.
 ///
-/// Owns the documents from which the per-client results borrow. Only files that configure a client are
+/// Owns the files from which the per-client results borrow. Only files that configure a client are
 /// included.
 pub struct LoadedUpgrade {
     /// The files as a report without findings, used to locate spans and to redact secrets.

@@ -111,7 +111,7 @@ impl Applications {
         let claimed = members
             .filter(|(name, file)| used.contains_key(name.as_str()) || is_for_framework(file, &application));
         let claimed = claimed
-            .map(|(name, file)| application_file_document(file, used.get(name.as_str()), files))
+            .map(|(name, file)| parse_application_file(file, used.get(name.as_str()), files))
             .collect();
         Assembly {
             claimed,
@@ -270,9 +270,9 @@ fn used_lines(clients: &[LayeredClient]) -> HashMap<&str, HashSet<usize>> {
     used
 }
 
-/// Builds the document to check for a file that an application has claimed. It keeps only the maps of Kafka
+/// Builds the `ParsedFile` to check for a file that an application has claimed. It keeps only the maps of Kafka
 /// settings under application-defined names as parts.
-fn application_file_document(
+fn parse_application_file(
     file: &ConfigFile,
     used: Option<&HashSet<usize>>,
     files: &Files,

@@ -22,7 +22,7 @@ use crate::{
     },
 };
 
-/// Expands each application in a deployment into its Kafka clients, and returns the deployment's document
+/// Expands each application in a deployment into its Kafka clients, and returns the deployment's file
 /// with all its clients. Containers that run a module are skipped, because they are assembled with that
 /// module. `neighbours` are the other manifests whose containers may mount this one's files.
 pub(crate) fn bind_applications(
@@ -214,7 +214,7 @@ fn group_into_applications(files: LoadedFiles) -> Vec<(Arc<LoadedFiles>, Resourc
 fn container_from_entries(part: &Client) -> LayeredClient {
     LayeredClient {
         application: ApplicationFacts {
-            id: Some(format!("{}#{}", part.source().name(), part.application())),
+            id: Some(format!("{}#{}", part.source().name(), part.application_offset())),
             ..ApplicationFacts::default()
         },
         metadata: part.metadata().cloned().unwrap_or_default(),

@@ -2,7 +2,7 @@
 //!
 //! An [`Assembler`] gets a path and the run's [`Files`]. It names the units that the file belongs to, such as an
 //! application, and returns an [`Assembly`] with the clients of each unit. `merge.rs` turns the assemblies into one
-//! document for each file. Read `assembler.rs` first.
+//! `ParsedFile` for each file. Read `assembler.rs` first.
 
 mod assembler;
 mod cache;

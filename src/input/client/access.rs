@@ -115,7 +115,7 @@ impl Client {
         self.metadata.as_deref()
     }
 
-    /// Whether a reader found the client within its file, instead of taking the whole file for it.
+    /// Whether the client has metadata from a reader. That also holds for a whole file that is one connector or container.
     #[must_use]
     pub fn is_part(&self) -> bool {
         self.metadata.is_some()
@@ -183,7 +183,7 @@ impl Client {
 
     /// Returns the file offset of the application that creates this client.
     #[must_use]
-    pub fn application(&self) -> usize {
+    pub fn application_offset(&self) -> usize {
         self.metadata().map_or(0, |metadata| metadata.application)
     }
 

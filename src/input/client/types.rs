@@ -50,7 +50,7 @@ pub(super) struct Flattened {
     pub(super) malformed: Option<FileSpan>,
     /// The file that the client is listed under, or the client that it was split from.
     pub(super) owner: Client,
-    /// The files that the entries may come from, in the order of the entries. The first lists the client.
+    /// The files of all clients that were attached together, in the order of the entries. The first lists them.
     pub(super) sources: Arc<[Source]>,
     pub(super) problems: Arc<ProblemCache>,
     pub(super) by_key: OnceLock<KeyIndex>,

@@ -61,7 +61,7 @@ impl Deployment {
         }
     }
 
-    /// Returns the file's document with the clients attached as parts.
+    /// Returns the file with the clients attached as parts.
     pub(crate) fn to_file(&self) -> ParsedFile {
         attach(self.document.clone(), self.clients.clone())
     }

@@ -1,7 +1,7 @@
 //! Extracts the settings of each client from a tree of maps and lists, independently of the file's syntax.
 //!
 //! A parser supplies the tree as [`Node`]s. The readers for Compose, Kubernetes, operators and connectors find one
-//! [`Part`] for each client, worker or broker in it. [`Contents`] turns the parts into a document, or into a
+//! [`Part`] for each client, worker or broker in it. [`Contents`] turns the parts into a `ParsedFile`, or into a
 //! `Deployment` of layered clients (`assemble.rs`). Start with `find_clients_with_neighbours` in `clients.rs`.
 
 mod application_maps;

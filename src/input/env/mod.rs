@@ -1,8 +1,8 @@
 //! Reads `.env` files as Docker Compose does, and the variables of systemd units.
 //!
 //! A `.env` file has comments and `KEY=value` lines with optional `export` and quotes. A Connect worker that
-//! the variables configure becomes a part of the document. Start with [`read`] below, which turns a file into that
-//! document. `dotenv.rs` and `unit.rs` parse the two syntaxes, and `grammar.rs` edits them.
+//! the variables configure becomes a part of the file. Start with [`read`] below.
+//! `dotenv.rs` and `unit.rs` parse the two syntaxes, and `grammar.rs` edits them.
 
 mod dotenv;
 mod grammar;

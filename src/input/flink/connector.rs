@@ -50,7 +50,7 @@ pub(crate) fn shaded_release(file: &Path, files: &Files) -> Option<DeclaredRelea
     })
 }
 
-/// Whether a document is a SQL script whose build has no Kafka connector. The connector then comes from the cluster,
+/// Whether a file is a SQL script whose build has no Kafka connector. The connector then comes from the cluster,
 /// and brings its own kafka-clients.
 pub(crate) fn runs_on_connector_of_cluster(file: &ParsedFile, files: &Files) -> bool {
     let is_script = || file.parts().first().is_some_and(|table| Host::of(table) == Some(Host::Flink));

@@ -1,8 +1,8 @@
-//! Parses JSON into a document the way Jackson does in Connect's REST API: the syntax is strict, numbers and
+//! Parses JSON into a `ParsedFile` the way Jackson does in Connect's REST API: the syntax is strict, numbers and
 //! booleans are read as strings, and the last of two duplicate keys wins. Parsing continues after an error,
 //! so the rest of the file is still read.
 //!
-//! The document has one part for each connector in the file. Start at [`read`]: `scan.rs` splits the text into
+//! The file has one part for each connector in the file. Start at [`read`]: `scan.rs` splits the text into
 //! tokens, and `parse.rs` builds a tree from them. `grammar.rs` makes the edits for fixes.
 
 mod grammar;

@@ -17,7 +17,7 @@ use crate::{
     },
 };
 
-/// Parses the output of [`condense`](super::condense) into a document. Returns `None` for any other input.
+/// Parses the output of [`condense`](super::condense) into a `ParsedFile`. Returns `None` for any other input.
 pub(crate) fn read(source: &Source) -> Option<ParsedFile> {
     let digest = Digest::decode(source.bytes())?;
 

@@ -1,4 +1,4 @@
-//! Detects a file's syntax and parses it into a document. Logs are the exception: the engine passes them to
+//! Detects a file's syntax and parses it into a `ParsedFile`. Logs are the exception: the engine passes them to
 //! `input::log`.
 //!
 //! The input is a `Source`, and the output is a `ParsedFile` with the file's clients. Start at

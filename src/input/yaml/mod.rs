@@ -1,4 +1,4 @@
-//! Parses YAML into a document. It contains the clients that the file's resources configure, with the span of
+//! Parses YAML into a `ParsedFile`. It contains the clients that the file's resources configure, with the span of
 //! each scalar, and all other strings too, so that secrets can be recognised.
 //!
 //! Read `tree.rs` first: it turns a file into a tree. `deployment.rs` finds the clients of Compose files and manifests

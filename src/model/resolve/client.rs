@@ -34,7 +34,7 @@ impl<'a> ResolvedClient<'a> {
         names.into_iter().flatten().reduce(|names, name| format!("{names}, {name}"))
     }
 
-    /// Returns the document entry that sets `key`, if any.
+    /// Returns the client's entry that sets `key`, if any.
     pub(crate) fn entry(&self, key: KeyId) -> Option<ClientEntry<'a>> {
         self.configured.entries_from(self.effective.setting(key)?.entry()?).next()
     }

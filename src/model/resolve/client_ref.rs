@@ -13,7 +13,7 @@ use crate::{
 pub struct ClientRef<'a> {
     /// The configuration that creates the client.
     pub subject: &'a ClientConfig<'a>,
-    /// The file, or the part of it that contains the settings.
+    /// The client as it is configured, with its entries.
     pub configured: &'a Client,
     /// The client's role.
     pub role: Role,

@@ -1,7 +1,7 @@
 //! Resolves an assembled client on a release, and decides which of its values and guarantees are certain.
 //!
 //! ```text
-//!  Document ──► ClientSettings ──► ClientConfig ──► ResolvedClient
+//!  Client ────► ClientSettings ──► ClientConfig ──► ResolvedClient
 //!               (one role)         (one framework)  (one client on one release)
 //! ```
 //!

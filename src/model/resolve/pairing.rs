@@ -8,10 +8,10 @@ use crate::input::client::Client;
 #[expect(clippy::struct_excessive_bools, reason = "the criteria of a ranking")]
 pub(crate) struct Closeness {
     pub(crate) same_directory: bool,
-    /// Whether the other client is in the preferred file. Framework clients and sub-documents prefer their
+    /// Whether the other client is in the preferred file. Framework clients and parts prefer their
     /// own file. A plain file, which may be read as both roles, prefers a different one.
     preferred_file: bool,
-    same_document: bool,
+    same_client: bool,
     same_profile: bool,
 }
 
@@ -24,7 +24,7 @@ impl Closeness {
         Self {
             same_directory: client_path[..directory(client_path)] == other_path[..directory(other_path)],
             preferred_file: (client_path == other_path) == (is_framework || client.is_part()),
-            same_document: std::ptr::eq(client, other),
+            same_client: std::ptr::eq(client, other),
             same_profile: client.profile() == other.profile(),
         }
     }

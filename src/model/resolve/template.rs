@@ -23,7 +23,7 @@ pub(super) struct Template<'a> {
 }
 
 impl<'a> Template<'a> {
-    /// Analyses the document's conditional blocks. Returns `None` unless the document or its worker is a
+    /// Analyses the client's conditional blocks. Returns `None` unless the client or its worker is a
     /// template.
     pub(super) fn of(configured: &'a Client) -> Option<Self> {
         if !configured.worker().into_iter().chain([configured]).any(is_templated) {

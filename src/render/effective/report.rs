@@ -27,7 +27,7 @@ pub struct EffectiveReport<'a, C> {
 /// A plain configuration yields one such client, and a framework such as Kafka Streams or Connect yields
 /// several. Consecutive releases with identical results are merged, so each result is printed once.
 pub struct ClientOfFile<'a> {
-    /// The document that configures the client.
+    /// The client as it is configured, with its entries.
     pub configured: &'a Client,
     /// The client's role, such as producer or consumer.
     pub role: Role,
@@ -58,7 +58,7 @@ impl ClientOfFile<'_> {
         self.inner.map_or_else(|| self.role.name().to_owned(), |inner| inner.qualified_name())
     }
 
-    /// Whether both clients come from the same document and the same flow or connector.
+    /// Whether both clients come from the same `Client` and the same flow or connector.
     pub(super) fn is_sibling_of(&self, other: &Self) -> bool {
         let parent = |client: &Self| client.inner.map(|inner| inner.among);
         std::ptr::eq(self.configured, other.configured) && parent(self) == parent(other)

@@ -250,12 +250,12 @@ impl<'a> LossReport<'a> {
         }
     }
 
-    /// Adds a `not-checked` finding, unless another client or `--fail-on-unchecked` gave the same one.
     /// Returns the place of a span in a file of the report.
     pub(super) fn place(&self, file: FileId, span: Option<Span>) -> Option<FileSpan> {
         Some(self.source(file).at(span?))
     }
 
+    /// Adds a `not-checked` finding, unless another client or `--fail-on-unchecked` gave the same one.
     pub(super) fn add_gap(&mut self, file: FileId, span: Option<Span>, reason: String) {
         let details = Details::new([(Argument::Fault, reason)]);
         let finding = engine_finding(FileRule::NotChecked, file, self.place(file, span), &details);

@@ -323,7 +323,7 @@ impl Inventory {
         self.add(Ok(Some(Box::new(parsed))), request, notices)
     }
 
-    /// Loads a [new](Self::is_new) sibling file as a standalone document. Returns `None` if it is unrelated
+    /// Loads a [new](Self::is_new) sibling file by itself. Returns `None` if it is unrelated
     /// to Kafka.
     pub(crate) fn load_sibling(
         &mut self,

@@ -69,8 +69,8 @@ struct EntryIndex(Vec<(FileId, Span, ClientId)>);
 impl EntryIndex {
     fn of(role: Role, files: &[LoadedFile], by_name: &HashMap<String, FileId>) -> Self {
         let mut entries = Vec::new();
-        for (index, file) in with_ids(files).filter(|(_, file)| file.has_clients()) {
-            let ids = (0..file.parts().len()).map(|part| ClientId { file: index, part });
+        for (file_id, file) in with_ids(files).filter(|(_, file)| file.has_clients()) {
+            let ids = (0..file.parts().len()).map(|part| ClientId { file: file_id, part });
             for id in ids.filter(|id| file.client(*id).classification.kind.role() == Some(role)) {
                 let anchors = file.part(id).entries().map(FileSpan::from);
                 entries.extend(anchors.filter_map(|at| Some((*by_name.get(at.source.name())?, at.span, id))));

@@ -66,7 +66,7 @@ impl Reading {
     }
 
     /// Loads every client configured by the requested files. Each client is returned as a part of its owning
-    /// file's document.
+    /// file.
     ///
     /// Requested files come first. Unreadable files and exceeded limits are reported.
     pub fn read(&mut self, notices: &mut dyn Notices) -> Vec<(Arc<Task>, Arc<ParsedFile>)> {

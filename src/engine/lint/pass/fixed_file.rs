@@ -33,9 +33,9 @@ impl FixOptions {
 /// A file before and after its fixes.
 #[non_exhaustive]
 pub struct FixedFile {
-    /// The original document.
+    /// The original file.
     pub before: Arc<ParsedFile>,
-    /// The document with the fixes applied.
+    /// The file with the fixes applied.
     pub after: Arc<ParsedFile>,
     /// The number of fixes applied.
     pub fixes: usize,

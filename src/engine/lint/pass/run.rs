@@ -344,10 +344,10 @@ impl Pass {
 
         for file in &inventory.files {
             let Some(rendered) = renders.file(file.parsed.source()) else { continue };
-            let Some(&index) = inventory.render_inputs.get(rendered.manifest()) else { continue };
-            let manifest = &inventory.files[index];
+            let Some(&id) = inventory.render_inputs.get(rendered.manifest()) else { continue };
+            let manifest = &inventory.files[id];
             let release = file.task.applied.releases_for_file(&file.parsed);
-            let id = index;
+
             if self.run.tasks.contains(id) {
                 if file.has_clients() && release.from != ReleaseOrigin::File && !self.owners.contains(&id) {
                     self.owners.push(id);

@@ -81,7 +81,7 @@ impl Brokers {
     }
 }
 
-/// Extracts the settings of a broker configuration. Any other document is an error, because it would look
+/// Extracts the settings of a broker configuration. Any other file is an error, because it would look
 /// like a broker with default settings.
 fn extract_facts(file: &ParsedFile) -> Result<BrokerFacts, Error> {
     // In UTF-16, this is usually the redirected output of `kafka-configs.sh`.

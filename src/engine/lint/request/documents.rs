@@ -1,4 +1,4 @@
-//! Caches parsed documents to avoid reparsing unchanged files.
+//! Caches parsed files to avoid reparsing unchanged files.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -9,7 +9,7 @@ use crate::{
     input::{client::ParsedFile, reader},
 };
 
-/// A cache of parsed documents, keyed by display path.
+/// A cache of parsed files, keyed by display path.
 #[derive(Debug, Default)]
 pub struct DocumentCache {
     cached: HashMap<String, Arc<ParsedFile>>,
@@ -17,12 +17,12 @@ pub struct DocumentCache {
 }
 
 impl DocumentCache {
-    /// Creates a cache that reuses these documents for files whose contents are unchanged.
+    /// Creates a cache that reuses these files if their contents are unchanged.
     pub fn seeded_with(documents: impl Iterator<Item = Arc<ParsedFile>>) -> Self {
         Self { cached: HashMap::new(), seeds: index_by_name(documents) }
     }
 
-    /// Returns a file's cached document, or reads it without adding it to the cache.
+    /// Returns a file from the cache, or reads it without adding it.
     pub fn load(&self, input: &Input) -> Result<Arc<ParsedFile>, Error> {
         let is_in_memory = matches!(input.place, InputSource::Given(_));
         if !is_in_memory && let Some(file) = self.cached.get(&input.shown) {
@@ -34,14 +34,14 @@ impl DocumentCache {
         Ok(unchanged.map_or_else(|| Arc::new(reader::read(source)), Arc::clone))
     }
 
-    /// Returns a file's document and caches it for later calls.
+    /// Returns a parsed file and caches it for later calls.
     pub fn load_and_cache(&mut self, input: &Input) -> Result<Arc<ParsedFile>, Error> {
         let file = self.load(input)?;
         self.insert_all([Arc::clone(&file)].into_iter());
         Ok(file)
     }
 
-    /// Caches these documents, which then take precedence over earlier entries and the files on disk.
+    /// Caches these files, which then take precedence over earlier entries and the files on disk.
     pub fn insert_all(&mut self, documents: impl Iterator<Item = Arc<ParsedFile>>) {
         self.cached.extend(index_by_name(documents));
     }
@@ -50,7 +50,7 @@ impl DocumentCache {
         self.cached.values().map(|file| file.source())
     }
 
-    /// Whether a file's document is cached.
+    /// Whether a file is cached.
     pub fn has(&self, input: &Input) -> bool {
         self.cached.contains_key(&input.shown)
     }

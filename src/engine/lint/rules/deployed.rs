@@ -168,8 +168,8 @@ impl DeployedClients {
             .collect();
 
         let mut producers = Vec::new();
-        for (index, file) in with_ids(files).filter(|(_, file)| file.interest != Interest::Excluded) {
-            let parts = (0..file.parts().len()).map(|part| ClientId { file: index, part });
+        for (file_id, file) in with_ids(files).filter(|(_, file)| file.interest != Interest::Excluded) {
+            let parts = (0..file.parts().len()).map(|part| ClientId { file: file_id, part });
             let is_member = parts.clone().any(|id| standing_for.contains_key(&id));
             let with_workers = parts.flat_map(|id| workers.get(&id).copied().into_iter().chain([id]));
             if !is_member && !with_workers.flat_map(paths).any(|path| is_wanted(&path)) {
@@ -177,7 +177,7 @@ impl DeployedClients {
             }
 
             for listed in producer_rows(list_every_client(file, context)) {
-                let id = ClientId { file: index, part: listed.part };
+                let id = ClientId { file: file_id, part: listed.part };
                 let in_file = client_of(id).brokers().iter().map(|part| &file.parts()[*part]);
                 let brokers = match (context.options(&file.task).facts, broker) {
                     (given, _) if given != *BrokerFacts::NONE => given,

@@ -32,9 +32,9 @@ impl<'a> Member<'a> {
     /// Returns each member under the name of its file, or of each of its own files, sorted by that name.
     pub(super) fn by_name(files: &'a [LoadedFile]) -> Vec<(&'a str, Self)> {
         let mut members = Vec::new();
-        for (index, file) in with_ids(files).filter(|(_, file)| file.is_checked()) {
+        for (file_id, file) in with_ids(files).filter(|(_, file)| file.is_checked()) {
             for part in 0..if file.is_declared { file.parts().len() } else { 1 } {
-                let member = Self { id: ClientId { file: index, part }, file, role: file.plain_role(part) };
+                let member = Self { id: ClientId { file: file_id, part }, file, role: file.plain_role(part) };
                 match member.declared() {
                     Some(declared) => {
                         members.extend(declared.own_files().map(|source| (source.name(), member)));

@@ -30,7 +30,7 @@ pub(super) struct WindowFiles<'a> {
     covering_only_sized: HashSet<PathBuf>,
     /// The source files whose window would also cover a writer that only refers to them.
     with_referrers: HashSet<PathBuf>,
-    /// The documents whose clients would take their role from a pipeline that names the file.
+    /// The files whose clients would take their role from a pipeline that names the file.
     by_role_file: HashMap<PathBuf, Vec<Arc<ParsedFile>>>,
 }
 

@@ -93,10 +93,7 @@ impl Assembler for Deployments {
             } else {
                 Vec::new()
             },
-            claimed: env_file_documents(&deployment.env_files)
-                .chain([document.into()])
-                .map(Arc::new)
-                .collect(),
+            claimed: parse_env_files(&deployment.env_files).chain([document.into()]).map(Arc::new).collect(),
             ..Assembly::default()
         }
     }
@@ -206,8 +203,8 @@ fn with_related_compose_files(roots: Vec<PathBuf>, files: &Files) -> Vec<PathBuf
     sorted_unique(roots)
 }
 
-/// Returns one document for each environment file, even if several containers load it.
-fn env_file_documents(loads: &[(Source, Vec<EnvVar>)]) -> impl Iterator<Item = ParsedFile> {
+/// Returns one `ParsedFile` for each environment file, even if several containers load it.
+fn parse_env_files(loads: &[(Source, Vec<EnvVar>)]) -> impl Iterator<Item = ParsedFile> {
     let by_name = group_by_key(loads.iter().map(|load| (load.0.name(), load)));
     by_name.into_iter().map(|(_, loads)| {
         let variables: Vec<EnvVar> = loads.iter().flat_map(|(_, variables)| variables).cloned().collect();

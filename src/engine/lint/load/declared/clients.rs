@@ -119,7 +119,7 @@ impl ClientBuilder<'_> {
             order.files.iter().map(|DeclaredFile { file, is_own }| (documents[&**file].document(), *is_own));
         let whole = stack_files(layers, file.document(), role, !self.block.prefixes.is_empty());
 
-        // Split that document into clients and gaps.
+        // Split the stacked files into clients and gaps.
         let mut declared = self.describe(client, order, &task, documents);
         let (mut clients, mut gaps) = self.split(&whole, &task, role, &mut declared);
         if clients.is_empty() && gaps.is_empty() {

@@ -189,7 +189,7 @@ impl Renders {
         self.files.values().filter(is_from).map(|file| file.source.clone()).collect()
     }
 
-    /// Rewrites the references to rendered files and their lines in a text about `document`, and removes the
+    /// Rewrites the references to rendered files and their lines in a text about `client`, and removes the
     /// advice to pass `--render`.
     pub(crate) fn reword(&self, text: &str, client: &Client) -> String {
         let mut text = text.replace(Gap::RENDER_HINT, "it was not rendered").replace(" without --render", "");
