@@ -18,15 +18,12 @@
 //! # How a setting becomes a finding
 //!
 //! ```text
-//! Source ──► Document ──► Effective ──► Finding ──► Report
-//! bytes      entries      one release   one rule    all files
-//!             │    ▲
-//!             ▼    │ flattened
-//!         LayeredClient (only for profiles, containers and code)
+//! Source ──► Document ──► Client ───► Effective ──► Finding ──► Report
+//! bytes      one file     one client  one release   one rule    all files
 //! ```
 //!
-//! A reader parses `acks=1` into an entry of a [`document::Document`]. If several sources configure the client, they
-//! are stacked and flattened into another document. For each release, [`effective`] computes the values that the
+//! A reader parses `acks=1` into an entry of a [`document::Document`]. A [`client::Client`] receives the entries of one
+//! document, or the winning settings of several layers. For each release, [`effective`] computes the values that the
 //! client runs with. A rule tests those values, and reports a [`finding::Finding`] at the entry.
 //!
 //! - An unknown value is never shown as a default or counted as a guarantee.
@@ -39,7 +36,8 @@
 //! # Stability
 //!
 //! The supported entry points are [`lint`], [`report`], [`finding`], [`source`], [`version`], [`effective`]
-//! and [`txn_window`]. Their signatures also use types from [`vfs`], [`document`], [`kafka`] and [`fix`].
+//! and [`txn_window`]. Their signatures also use types from [`vfs`], [`document`], [`client`], [`kafka`]
+//! and [`fix`].
 //! The other public modules are hidden, and may change in any version.
 
 // Without the command, many private items have no user. The default build reports those that nothing uses.
