@@ -33,7 +33,7 @@ jobs:
       # Old releases of the Python clients, such as confluent-kafka 2.0.2, have no wheels for a later Python.
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
-          python-version: '3.11'
+          python-version: ${{ (matrix.part == 'libraries' || matrix.part == 'brokers') && '3.11' || '3.15' }}
       - run: .ci/pin-rust
       - name: Install micromamba
         run: |
@@ -68,7 +68,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
-          python-version: '3.11'
+          python-version: '3.15'
       - name: Every small mistake is caught by what was recorded
         run: tests/harness/mutants/run
 
@@ -126,5 +126,5 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
-          python-version: '3.11'
+          python-version: '3.15'
       - run: tests/harness/hooks/install --build
