@@ -1,6 +1,6 @@
 //! Takes the place of `programs` in a build that cannot start any. Nothing can be rendered there.
 
-use std::{convert::Infallible, ops::Range, path::Path, sync::Arc};
+use std::{ops::Range, path::Path, sync::Arc};
 
 use super::job::{DecidingLine, RenderJob};
 use crate::base::vfs::FileSystem;
@@ -14,7 +14,7 @@ impl Renderer {
         &self,
         _: &dyn FileSystem,
         _: &[RenderJob<'_>],
-    ) -> Result<Vec<Result<Arc<str>, String>>, Infallible> {
+    ) -> Result<Vec<Result<Arc<str>, String>>, String> {
         unreachable!("{self:?} cannot exist")
     }
 
