@@ -28,9 +28,10 @@ fn work_scales_linearly_with_file_size() {
         if !is_sampled(index, 0, 7) {
             continue;
         }
-        // The first run builds the lazy tables that no other test has built yet.
+        // The first run builds the lazy tables that no other test has built yet. A shape repeats a group of up to six
+        // lines, and 120 lines hold a whole number of each, so the last file has exactly twice the groups.
         let [_, once, twice] =
-            [100, 100, 200].map(|lines| pool.install(|| measure_work(shape.file, &shape.text(lines))));
+            [120, 120, 240].map(|lines| pool.install(|| measure_work(shape.file, &shape.text(lines))));
         for (metric, once, twice) in [("steps", once.0 as u64, twice.0 as u64), ("bytes", once.1, twice.1)] {
             if twice * 100 > once * MAX_PERCENT {
                 found.push(format!("{}: {once} {metric}, then {twice}", shape.title));
