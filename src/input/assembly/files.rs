@@ -27,6 +27,8 @@ use crate::{
 
 /// The memory budget for scanned file contents, which are cached because several readers search each file.
 const MAX_CACHED_BYTES: usize = 48 << 20;
+/// The total size of the files for which [`Files::derived`] keeps a value. A value is a few times as large as its file.
+const MAX_DERIVED_BYTES: usize = 16 << 20;
 
 /// Why a file could not be read. A missing file is [`io::ErrorKind::NotFound`].
 pub(crate) type ReadError = Arc<io::Error>;
@@ -200,6 +202,7 @@ pub(crate) struct Files {
     uses_parent_paths: bool,
     cache: Cache,
     cached_bytes: AtomicUsize,
+    derived_bytes: AtomicUsize,
     has_stopped_search: AtomicBool,
 }
 
@@ -224,6 +227,7 @@ impl Files {
             uses_parent_paths: true,
             cache: Cache::default(),
             cached_bytes: AtomicUsize::new(0),
+            derived_bytes: AtomicUsize::new(0),
             has_stopped_search: AtomicBool::new(false),
         }
     }
@@ -369,6 +373,19 @@ impl Files {
     /// Other threads wait for `compute`, so it must not request its own result or start parallel work.
     pub(crate) fn cached<T: Any + Send + Sync>(&self, path: &Path, compute: impl FnOnce() -> T) -> Arc<T> {
         self.cache.get_or_init(path, compute)
+    }
+
+    /// Like [`Self::cached`], for a large value that is made from a file's text. It is kept only while the memory budget
+    /// allows.
+    pub(crate) fn derived<T: Any + Send + Sync>(&self, source: &Source, derive: fn(&Source) -> T) -> Arc<T> {
+        let path = self.path(source);
+        if self.derived_bytes.load(Ordering::Relaxed) >= MAX_DERIVED_BYTES {
+            return self.cache.get(&path).unwrap_or_else(|| Arc::new(derive(source)));
+        }
+        self.cached(&path, || {
+            self.derived_bytes.fetch_add(source.bytes().len(), Ordering::Relaxed);
+            derive(source)
+        })
     }
 }
 

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use memchr::memmem;
+use self_cell::self_cell;
+
 use super::{
     comments::{settings_text, without_comments},
     names::{is_variable, squash, strip_ending},
@@ -37,38 +40,87 @@ pub(crate) struct Assignment {
     pub(crate) section: Arc<Section>,
 }
 
+self_cell!(
+    struct OutlinedText {
+        owner: String,
+        #[covariant]
+        dependent: Outline,
+    }
+);
+
+/// A file that is ready to be searched for many names.
+pub(crate) struct AssignmentSearch {
+    source: Source,
+    is_code: bool,
+    text: OutlinedText,
+    /// The lines of the outline in lower case and without separators, so that one search finds every spelling.
+    squashed: String,
+    /// The offset in `squashed` at which each line ends.
+    line_ends: Vec<usize>,
+}
+
 /// Returns the lines of a file that may set `wanted`, in any spelling.
 pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment> {
-    if only_quotes_settings(source.bytes()) {
-        return Vec::new();
+    AssignmentSearch::new(source).find(wanted)
+}
+
+impl AssignmentSearch {
+    pub(crate) fn new(source: &Source) -> Self {
+        let is_code = is_source_code(source.file_name()) && !is_module_file(source.file_name());
+        let bytes = if only_quotes_settings(source.bytes()) { &[] } else { source.bytes() };
+        let text = without_comments(source.file_name(), bytes);
+        let text = if is_code { text } else { settings_text(&text) };
+        let text = OutlinedText::new(text, |text| Outline::new(text));
+
+        let mut squashed = String::new();
+        let mut line_ends = Vec::new();
+        for line in &text.borrow_dependent().lines {
+            squashed.push_str(&squash(line.code));
+            squashed.push('\n');
+            line_ends.push(squashed.len());
+        }
+        Self { source: source.clone(), is_code, text, squashed, line_ends }
     }
 
-    let is_code = is_source_code(source.file_name()) && !is_module_file(source.file_name());
-    let text = without_comments(source.file_name(), source.bytes());
-    let text = if is_code { text } else { settings_text(&text) };
-    let outline = Outline::new(&text);
+    /// Returns the lines that may set `wanted`, in any spelling.
+    pub(crate) fn find(&self, wanted: &str) -> Vec<Assignment> {
+        let outline = self.text.borrow_dependent();
+        let squashed = squash(wanted);
+        let last_word = squash(wanted.rsplit(['.', '-']).next().unwrap_or(wanted));
+        let is_candidate = |name: &str| strip_ending(name, &last_word).is_some();
 
-    let squashed = squash(wanted);
-    let last_word = squash(wanted.rsplit(['.', '-']).next().unwrap_or(wanted));
-    let is_candidate = |name: &str| strip_ending(name, &last_word).is_some();
+        let mut assignments = Vec::new();
+        for index in self.lines_with(&last_word) {
+            let line = &outline.lines[index];
+            for_each_name(line.code, index, is_candidate, |name, offset| {
+                let Some(has_prefix) = compare(name, wanted, &squashed, outline) else { return };
+                // In code, the client's key `acks` is not the variable `ACKS`.
+                if self.is_code && is_variable(wanted) && !is_variable(name.text) {
+                    return;
+                }
+                let Some(value) = assigned_value(name, self.is_code, outline) else { return };
 
-    let mut assignments = Vec::new();
-    for (index, line) in outline.lines.iter().enumerate() {
-        for_each_name(line.code, index, is_candidate, |name, offset| {
-            let Some(has_prefix) = compare(name, wanted, &squashed, &outline) else { return };
-            // In code, the client's key `acks` is not the variable `ACKS`.
-            if is_code && is_variable(wanted) && !is_variable(name.text) {
-                return;
+                let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
+                let at = FileSpan { source: self.source.clone(), span };
+                let section = outline.section(index).into();
+                assignments.push(Assignment { at, value: value.into(), has_prefix, section });
+            });
+        }
+        assignments
+    }
+
+    /// Returns the indices of the lines that contain a squashed word.
+    fn lines_with(&self, word: &str) -> Vec<usize> {
+        let mut lines = Vec::new();
+        for at in memmem::find_iter(self.squashed.as_bytes(), word) {
+            let index = self.line_ends.partition_point(|end| *end <= at);
+            // An empty word is also found after the last line.
+            if index < self.line_ends.len() && lines.last() != Some(&index) {
+                lines.push(index);
             }
-            let Some(value) = assigned_value(name, is_code, &outline) else { return };
-
-            let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
-            let at = FileSpan { source: source.clone(), span };
-            let section = outline.section(index).into();
-            assignments.push(Assignment { at, value: value.into(), has_prefix, section });
-        });
+        }
+        lines
     }
-    assignments
 }
 
 /// Returns whether `name` is `wanted` with a prefix, or `None` if it is another name.

@@ -50,7 +50,7 @@ mod weak;
 #[cfg(all(test, feature = "system"))]
 pub(crate) use self::occurrence::for_each_name;
 pub(crate) use self::{
-    assignments::{Assignment, SETTERS, find_assignments},
+    assignments::{Assignment, AssignmentSearch, SETTERS, find_assignments},
     comments::{code_with, has_outside_comments, without_comments},
     dependencies::is_camel_component,
     libraries::Support,

@@ -13,7 +13,7 @@ use crate::{
     input::{
         assembly::{Files, IndexedTexts},
         evidence::{
-            Assignment, Evidence, SETTERS, SearchScope, find_assignments, is_documentation, is_searched,
+            Assignment, AssignmentSearch, Evidence, SETTERS, SearchScope, is_documentation, is_searched,
             is_worth_searching, search, squash,
         },
         layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
@@ -122,7 +122,11 @@ impl ProjectSearch {
             let words: Vec<_> = numbered.chain(split_words(name)).collect();
             let texts = self.texts(files);
             let sources = texts.with_word_ending(name.rsplit(['.', '-']).next().unwrap_or(name), files);
-            sources.filter(has_words(&words)).flat_map(|source| find_assignments(&source, name)).collect()
+            let mut assignments = Vec::new();
+            for source in sources.filter(has_words(&words)) {
+                assignments.extend(files.derived(&source, AssignmentSearch::new).find(name));
+            }
+            assignments
         })
     }
 
