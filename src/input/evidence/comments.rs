@@ -47,9 +47,15 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
                 continue;
             }
             b'\n' => (is_line_start, quote) = (true, None),
-            b' ' | b'\t' => {}
             0x80.. => (text[at], is_line_start) = (b'?', false),
-            b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' if !is_line_start => {}
+            b' ' | b'\t' if is_line_start => {
+                at += text[at..].iter().take_while(|next| matches!(next, b' ' | b'\t')).count();
+                continue;
+            }
+            _ if !is_line_start && is_plain(byte) => {
+                at += text[at..].iter().take_while(|next| is_plain(**next)).count();
+                continue;
+            }
             _ => {
                 let rest = &text[at..];
                 let ends_code =
@@ -73,12 +79,17 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
             }
         }
 
-        for byte in text[at..at + length].iter_mut().filter(|byte| **byte != b'\n') {
-            *byte = b' ';
+        for byte in &mut text[at..at + length] {
+            *byte = if *byte == b'\n' { b'\n' } else { b' ' };
         }
         at += length.max(1);
     }
     String::from_utf8(text).unwrap_or_default()
+}
+
+/// Whether a byte within a line stays as it is, and starts neither a comment nor a string.
+const fn is_plain(byte: u8) -> bool {
+    !matches!(byte, b'\n' | b'\r' | b'"' | b'\'' | b'#' | b'/' | b'<' | b'{' | 0x80..)
 }
 
 /// Prepares a text that is not code. A quoted string may hold a whole file, so its line breaks become real. The

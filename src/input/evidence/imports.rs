@@ -28,13 +28,14 @@ pub(super) fn find_imports(text: &str, is_go: bool) -> Vec<Import<'_>> {
     let mut imports = Vec::new();
     let mut at = 0;
     let mut is_in_go_block = false;
+    // Most files lack this, and one search of the text costs less than one of each line.
+    let has_require = text.contains("require(");
 
     while at < text.len() {
         let rest = &text[at..];
-        let mut length = rest.find(['\n', ';']).map_or(rest.len(), |end| end + 1);
-        let line = rest[..length].trim();
-        let first_word = line.split([' ', '\t', '(', '{', '"']).next().unwrap_or_default();
-        let is_import = is_in_go_block || STARTS.contains(&first_word) || line.contains("require(");
+        let mut length = memchr::memchr2(b'\n', b';', rest.as_bytes()).map_or(rest.len(), |end| end + 1);
+        let line = rest[..length].trim_ascii();
+        let is_import = is_in_go_block || starts_import(line) || (has_require && line.contains("require("));
 
         if is_go && is_import {
             is_in_go_block = (is_in_go_block || line.contains('(')) && !line.ends_with(')');
@@ -46,6 +47,11 @@ pub(super) fn find_imports(text: &str, is_go: bool) -> Vec<Import<'_>> {
         at += length;
     }
     imports
+}
+
+fn starts_import(line: &str) -> bool {
+    let ends_word = |rest: &str| rest.is_empty() || rest.starts_with([' ', '\t', '(', '{', '"']);
+    STARTS.iter().any(|start| line.strip_prefix(start).is_some_and(ends_word))
 }
 
 /// Returns the length of an import whose list of names may continue on the next lines.
