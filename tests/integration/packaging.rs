@@ -40,7 +40,9 @@ fn nothing_can_open_a_network_connection() {
         let package = find_package(&known[next]);
         for dependency in package.get("dependencies").and_then(toml::Value::as_array).into_iter().flatten() {
             let name = dependency.as_str().unwrap().split(' ').next().unwrap().to_owned();
-            if !known.contains(&name) {
+            // The lock file lists the dependencies of every target. js-sys has this one only on Emscripten.
+            let is_for_emscripten = known[next] == "js-sys" && name == "tokio";
+            if !known.contains(&name) && !is_for_emscripten {
                 known.push(name);
             }
         }
