@@ -42,8 +42,7 @@ pub(crate) fn serve(
     mut output: impl Write,
     baseline: Option<PathBuf>,
 ) -> io::Result<bool> {
-    #[cfg(feature = "tree-sitter")]
-    crate::input::code::SourceCode::enable_cache();
+    crate::input::assembly::unchanged::enable();
     let messages = transport::spawn_reader(input);
     let mut server =
         Server { workspace: Workspace { baseline, ..Workspace::default() }, ..Server::default() };

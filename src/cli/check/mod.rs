@@ -32,7 +32,7 @@ use crate::{
     },
     base::text::pluralize,
     engine::lint::{Check, Detail, Notices, Overrides, Purpose, Run, RunOptions},
-    input::client::Host,
+    input::{assembly::unchanged, client::Host},
     render::check::Format,
     workspace::{git::Git, rendering::Renderer},
 };
@@ -59,6 +59,9 @@ pub(super) fn run(args: &mut CheckArgs, terminal: &mut Terminal) -> Result<Statu
     let check = build_check(args, &files, overrides)?;
     verify_pushed_commit(&check, terminal)?;
 
+    if check.diff_base.is_some() {
+        unchanged::enable();
+    }
     let mut run = check.run_with_options(run_options(args, &targets), terminal)?;
 
     withhold_piped_log(&mut run, terminal);

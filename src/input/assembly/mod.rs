@@ -12,6 +12,7 @@ mod files;
 mod indexed_texts;
 mod merge;
 mod module_texts;
+pub(crate) mod unchanged;
 
 pub(crate) use self::indexed_texts::IndexedTexts;
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};

@@ -11,7 +11,7 @@ use crate::{
         vfs::FileKind,
     },
     input::{
-        assembly::{Files, IndexedTexts},
+        assembly::{Files, IndexedTexts, unchanged},
         evidence::{
             Assignment, AssignmentSearch, Evidence, SETTERS, SearchScope, is_documentation, is_searched,
             is_worth_searching, search, squash,
@@ -36,16 +36,19 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
     let path = files.path(source);
     files.cached(&path, || {
         let Some(relative) = searched_path(&path, files) else { return Vec::new() };
-        let keys = files.project().checked_keys(&path);
-        let scope = if is_read_as_code(source.file_name()) {
-            SearchScope::BesideCodeReader
-        } else {
-            SearchScope::Whole
-        };
-        let mut evidence = search(source, &slash_path(relative), scope, &keys);
+        let mut evidence = search_once(source, &slash_path(relative), &files.project().checked_keys(&path));
         find_overrides(source, &mut evidence, files);
         evidence
     })
+}
+
+/// Searches a file, unless an earlier pass did so with the same path in the project and the same further keys.
+fn search_once(source: &Source, path: &str, keys: &[&'static str]) -> Vec<Evidence> {
+    struct Searched(Vec<Evidence>);
+    let scope =
+        if is_read_as_code(source.file_name()) { SearchScope::BesideCodeReader } else { SearchScope::Whole };
+    let arguments = format!("{path} {keys:?}");
+    unchanged::reuse(source, &arguments, || Searched(search(source, path, scope, keys))).0.clone()
 }
 
 /// Returns a file's path in its project, unless it is documentation, test code or a copy of a library.

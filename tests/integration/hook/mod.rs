@@ -25,6 +25,7 @@ mod shared_ids;
 mod sparse_checkout;
 mod split_files;
 mod staged;
+mod unchanged_files;
 mod undecided_entries;
 mod value_changes;
 mod weaker_lines;

@@ -63,12 +63,6 @@ impl SourceCode {
     pub(crate) fn supports_file(name: &str) -> bool {
         front_end(name).is_some()
     }
-
-    /// Makes later runs of this process reuse the analysis of unchanged files.
-    #[cfg(feature = "lsp")]
-    pub(crate) fn enable_cache() {
-        crate::input::code::eval::incremental::enable();
-    }
 }
 
 impl Assembler for SourceCode {

@@ -1,4 +1,4 @@
-//! Reuses parsed and evaluated source files between the runs of a long-lived process.
+//! Reuses parsed and evaluated source files between the passes of a process.
 //!
 //! An evaluation depends only on its file and on the results of its [`EvalEnvironment`] queries. It is reused
 //! if the same queries return the same results, so nothing has to be invalidated.
@@ -6,7 +6,7 @@
 use std::{
     cell::RefCell,
     collections::{HashMap, HashSet},
-    sync::{Arc, Mutex, MutexGuard, OnceLock},
+    sync::{Arc, Mutex, PoisonError},
 };
 
 use super::{
@@ -15,23 +15,13 @@ use super::{
 };
 use crate::{
     base::source::Source,
-    input::assembly::WrittenDefault,
+    input::assembly::{WrittenDefault, unchanged},
     input::code::{ir::CompilationUnit, site::Evaluation},
 };
 
-/// The cache is cleared once it holds more than this many bytes of source code.
-const MAX_SOURCE_BYTES: usize = 32 << 20;
-
-static CACHE: OnceLock<Mutex<EvaluationCache>> = OnceLock::new();
-
+/// The recorded evaluations of one file, by scenario.
 #[derive(Default)]
-struct EvaluationCache {
-    /// The lowered files, by file name.
-    units: HashMap<String, Arc<CompilationUnit>>,
-    /// The recorded evaluations, by file name and scenario.
-    evaluations: HashMap<(String, usize), Arc<RecordedEvaluation>>,
-    source_bytes: usize,
-}
+struct RecordedEvaluations(Mutex<HashMap<usize, Arc<RecordedEvaluation>>>);
 
 struct RecordedEvaluation {
     unit: Arc<CompilationUnit>,
@@ -39,33 +29,13 @@ struct RecordedEvaluation {
     evaluation: Evaluation,
 }
 
-/// Enables the cache for the rest of the process. In a single run it would only add overhead.
-#[cfg(feature = "lsp")]
-pub(crate) fn enable() {
-    CACHE.get_or_init(Mutex::default);
-}
-
-fn cache() -> Option<MutexGuard<'static, EvaluationCache>> {
-    CACHE.get()?.lock().ok()
-}
-
 /// Returns the cached IR if the source is unchanged, and otherwise calls `lower`.
 pub(crate) fn cached_unit(
     source: &Source,
     lower: impl FnOnce() -> Option<CompilationUnit>,
 ) -> Option<Arc<CompilationUnit>> {
-    let cached = cache().and_then(|cache| cache.units.get(source.name()).cloned());
-    cached.filter(|unit| unit.source.bytes() == source.bytes()).or_else(|| {
-        let unit = Arc::new(lower()?);
-        if let Some(mut cache) = cache() {
-            if cache.source_bytes > MAX_SOURCE_BYTES {
-                *cache = EvaluationCache::default();
-            }
-            cache.source_bytes += source.bytes().len();
-            cache.units.insert(source.name().into(), Arc::clone(&unit));
-        }
-        Some(unit)
-    })
+    struct Lowered(Option<Arc<CompilationUnit>>);
+    unchanged::reuse(source, "", || Lowered(lower().map(Arc::new))).0.clone()
 }
 
 /// A cached version of [`file_run::evaluate`]. The environment receives the same distinct queries whether or
@@ -75,11 +45,13 @@ pub(crate) fn evaluate(
     scenario: usize,
     environment: &dyn EvalEnvironment,
 ) -> Evaluation {
-    let key = || (unit.source.name().to_owned(), scenario);
-    let Some(cached) = cache().map(|cache| cache.evaluations.get(&key()).cloned()) else {
+    if !unchanged::is_enabled() {
         return file_run::evaluate(unit, environment);
-    };
+    }
 
+    let earlier = unchanged::reuse(&unit.source, "", RecordedEvaluations::default);
+    let by_scenario = || earlier.0.lock().unwrap_or_else(PoisonError::into_inner);
+    let cached = by_scenario().get(&scenario).cloned();
     if let Some(cached) = cached
         && Arc::ptr_eq(&cached.unit, unit)
         && cached.queries.iter().all(|(query, result)| query.execute(environment) == *result)
@@ -89,13 +61,9 @@ pub(crate) fn evaluate(
 
     let recorder = Recorder { environment, seen: RefCell::default(), queries: RefCell::default() };
     let evaluation = file_run::evaluate(unit, &recorder);
-    if let Some(mut cache) = cache() {
-        let unit = Arc::clone(unit);
-        let queries = recorder.queries.into_inner();
-        cache
-            .evaluations
-            .insert(key(), Arc::new(RecordedEvaluation { unit, queries, evaluation: evaluation.clone() }));
-    }
+    let queries = recorder.queries.into_inner();
+    let record = RecordedEvaluation { unit: Arc::clone(unit), queries, evaluation: evaluation.clone() };
+    by_scenario().insert(scenario, Arc::new(record));
     evaluation
 }
 
