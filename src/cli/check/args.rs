@@ -25,6 +25,10 @@ pub struct CheckArgs {
     #[arg(long)]
     pub(crate) render: bool,
 
+    #[command(flatten)]
+    #[allow(missing_docs, reason = "a doc comment would become the help text")]
+    pub comparison: BaselineArgs,
+
     /// text, concise, json, sarif, github, gitlab, junit, checkstyle, rdjson or markdown; FORMAT=FILE writes it to
     /// a file; can be repeated
     #[arg(long, value_name = "FORMAT[=FILE]", help_heading = "Output")]
@@ -95,10 +99,6 @@ pub struct CheckArgs {
     #[command(flatten)]
     #[allow(missing_docs, reason = "a doc comment would become the help text")]
     pub fixes: FixArgs,
-
-    #[command(flatten)]
-    #[allow(missing_docs, reason = "a doc comment would become the help text")]
-    pub comparison: BaselineArgs,
 
     /// Show the options that apply to a file and where each is set, without checking it
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, help_heading = "Project", hide_short_help = true)]

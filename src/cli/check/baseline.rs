@@ -12,7 +12,7 @@ use crate::{
 
 // Options that hide existing findings.
 #[derive(Args, Debug, Default)]
-#[command(next_help_heading = "Baseline")]
+#[command(next_help_heading = "Hook, CI and baselines")]
 pub struct BaselineArgs {
     /// Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job
     #[arg(long, value_name = "REV")]
