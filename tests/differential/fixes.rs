@@ -4,7 +4,7 @@ use std::{io, sync::Arc};
 
 use ackward::{
     classify::classify_as,
-    document::Document,
+    client::ParsedFile,
     finding::FileId,
     fix::{FixLevel, fix_until_stable},
     reader::read,
@@ -46,14 +46,14 @@ fn fixed(scenario: &Scenario, version: Version) -> Option<Scenario> {
         format!("{key}={space}{}\n", escape(value))
     };
     let text: String = scenario.entries.iter().map(line).collect();
-    let document = Arc::new(read(Source::new("client.properties", text.into_bytes())));
-    let lint = |document: &Document| {
-        let classification = classify_as(document, scenario.role, "the scenario says so");
-        let file = File { id: FileId(0), parsed: document, classification: &classification };
+    let parsed = Arc::new(read(Source::new("client.properties", text.into_bytes())));
+    let lint = |parsed: &ParsedFile| {
+        let classification = classify_as(parsed, scenario.role, "the scenario says so");
+        let file = File { id: FileId(0), parsed, classification: &classification };
         check(&file, VersionSet::one(version), &Options { complete: true, ..Options::default() })
     };
-    let result = fix_until_stable(&document, &lint(&document), FixLevel::All, lint);
+    let result = fix_until_stable(&parsed, &lint(&parsed), FixLevel::All, lint);
     let mut after = Scenario { role: scenario.role, entries: Vec::new() };
-    result.document.entries().for_each(|entry| after.set(entry.key, entry.value));
+    result.parsed.document().entries().for_each(|entry| after.set(entry.key, entry.marked_value()));
     (!result.applied.is_empty()).then_some(after)
 }
