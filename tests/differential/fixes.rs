@@ -41,11 +41,11 @@ fn fixed(scenario: &Scenario, version: Version) -> Option<Scenario> {
     let escape = |text: &str| {
         text.replace('\\', "\\\\").replace('\n', "\\n").replace('\r', "\\r").replace('\t', "\\t")
     };
-    let line = |(key, value): &(String, String)| {
+    let to_line = |(key, value): &(String, String)| {
         let space = if value.starts_with(' ') { "\\" } else { "" };
         format!("{key}={space}{}\n", escape(value))
     };
-    let text: String = scenario.entries.iter().map(line).collect();
+    let text: String = scenario.entries.iter().map(to_line).collect();
     let parsed = Arc::new(read(Source::new("client.properties", text.into_bytes())));
     let lint = |parsed: &ParsedFile| {
         let classification = classify_as(parsed, scenario.role, "the scenario says so");

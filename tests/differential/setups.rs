@@ -83,10 +83,10 @@ impl SetupGenerator {
                 set("processing.guarantee".into(), random.choose(&guarantees));
             }
             1 if random.percent_chance(50) => {
-                set("exactly.once.source.support".into(), random.choose(&support))
+                set("exactly.once.source.support".into(), random.choose(&support));
             }
             5 if random.percent_chance(30) => {
-                set("B.exactly.once.source.support".into(), random.choose(&support))
+                set("B.exactly.once.source.support".into(), random.choose(&support));
             }
             _ => {}
         }
