@@ -107,7 +107,7 @@ _ackward() {
 
     case "${cmd}" in
         ackward)
-            opts="-o -q -v -h -V --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --tracked --staged --baseline --no-baseline --write-baseline --show-settings --color --help --version check guarantees effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
+            opts="-o -q -v -h -V --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --diff-base --tracked --staged --baseline --no-baseline --write-baseline --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --show-settings --color --help --version check guarantees effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 1 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -153,6 +153,40 @@ _ackward() {
                     return 0
                     ;;
                 --config)
+                    local oldifs
+                    if [ -n "${IFS+x}" ]; then
+                        oldifs="$IFS"
+                    fi
+                    IFS=$'\n'
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    if [ -n "${oldifs+x}" ]; then
+                        IFS="$oldifs"
+                    fi
+                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
+                        compopt -o filenames
+                    fi
+                    return 0
+                    ;;
+                --diff-base)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --baseline)
+                    local oldifs
+                    if [ -n "${IFS+x}" ]; then
+                        oldifs="$IFS"
+                    fi
+                    IFS=$'\n'
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    if [ -n "${oldifs+x}" ]; then
+                        IFS="$oldifs"
+                    fi
+                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
+                        compopt -o filenames
+                    fi
+                    return 0
+                    ;;
+                --write-baseline)
                     local oldifs
                     if [ -n "${IFS+x}" ]; then
                         oldifs="$IFS"
@@ -244,40 +278,6 @@ _ackward() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
-                --diff-base)
-                    COMPREPLY=($(compgen -f "${cur}"))
-                    return 0
-                    ;;
-                --baseline)
-                    local oldifs
-                    if [ -n "${IFS+x}" ]; then
-                        oldifs="$IFS"
-                    fi
-                    IFS=$'\n'
-                    COMPREPLY=($(compgen -f "${cur}"))
-                    if [ -n "${oldifs+x}" ]; then
-                        IFS="$oldifs"
-                    fi
-                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
-                        compopt -o filenames
-                    fi
-                    return 0
-                    ;;
-                --write-baseline)
-                    local oldifs
-                    if [ -n "${IFS+x}" ]; then
-                        oldifs="$IFS"
-                    fi
-                    IFS=$'\n'
-                    COMPREPLY=($(compgen -f "${cur}"))
-                    if [ -n "${oldifs+x}" ]; then
-                        IFS="$oldifs"
-                    fi
-                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
-                        compopt -o filenames
-                    fi
-                    return 0
-                    ;;
                 --show-settings)
                     local oldifs
                     if [ -n "${IFS+x}" ]; then
@@ -305,7 +305,7 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__check)
-            opts="-o -q -v -h --color --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --tracked --staged --baseline --no-baseline --write-baseline --show-settings --help"
+            opts="-o -q -v -h --color --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --diff-base --tracked --staged --baseline --no-baseline --write-baseline --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --show-settings --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -369,6 +369,40 @@ _ackward() {
                     fi
                     return 0
                     ;;
+                --diff-base)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --baseline)
+                    local oldifs
+                    if [ -n "${IFS+x}" ]; then
+                        oldifs="$IFS"
+                    fi
+                    IFS=$'\n'
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    if [ -n "${oldifs+x}" ]; then
+                        IFS="$oldifs"
+                    fi
+                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
+                        compopt -o filenames
+                    fi
+                    return 0
+                    ;;
+                --write-baseline)
+                    local oldifs
+                    if [ -n "${IFS+x}" ]; then
+                        oldifs="$IFS"
+                    fi
+                    IFS=$'\n'
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    if [ -n "${oldifs+x}" ]; then
+                        IFS="$oldifs"
+                    fi
+                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
+                        compopt -o filenames
+                    fi
+                    return 0
+                    ;;
                 --format)
                     COMPREPLY=($(compgen -W "text concise json sarif github gitlab junit checkstyle rdjson markdown" -- "${cur}"))
                     return 0
@@ -444,40 +478,6 @@ _ackward() {
                     ;;
                 --add-suppressions)
                     COMPREPLY=($(compgen -f "${cur}"))
-                    return 0
-                    ;;
-                --diff-base)
-                    COMPREPLY=($(compgen -f "${cur}"))
-                    return 0
-                    ;;
-                --baseline)
-                    local oldifs
-                    if [ -n "${IFS+x}" ]; then
-                        oldifs="$IFS"
-                    fi
-                    IFS=$'\n'
-                    COMPREPLY=($(compgen -f "${cur}"))
-                    if [ -n "${oldifs+x}" ]; then
-                        IFS="$oldifs"
-                    fi
-                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
-                        compopt -o filenames
-                    fi
-                    return 0
-                    ;;
-                --write-baseline)
-                    local oldifs
-                    if [ -n "${IFS+x}" ]; then
-                        oldifs="$IFS"
-                    fi
-                    IFS=$'\n'
-                    COMPREPLY=($(compgen -f "${cur}"))
-                    if [ -n "${oldifs+x}" ]; then
-                        IFS="$oldifs"
-                    fi
-                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
-                        compopt -o filenames
-                    fi
                     return 0
                     ;;
                 --show-settings)

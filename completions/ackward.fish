@@ -1,6 +1,6 @@
 # Print an optspec for argparse to handle cmd's options that are independent of any subcommand.
 function __fish_ackward_global_optspecs
-    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated render format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= as-written select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked staged baseline= no-baseline write-baseline= show-settings= color= h/help V/version
+    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated render diff-base= tracked staged baseline= no-baseline write-baseline= format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= as-written select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= show-settings= color= h/help V/version
 end
 
 function __fish_ackward_needs_command
@@ -189,6 +189,9 @@ auto\t''"
 complete -c ackward -n "__fish_ackward_needs_command" -l profile -d 'Activate these application profiles, the last with the highest priority [default: each in turn]' -r
 complete -c ackward -n "__fish_ackward_needs_command" -l stdin-filename -d 'File name for standard input; without a PATH, read standard input' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l config -d 'Use this configuration file instead of the nearest ackward.toml' -r -F
+complete -c ackward -n "__fish_ackward_needs_command" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
+complete -c ackward -n "__fish_ackward_needs_command" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
+complete -c ackward -n "__fish_ackward_needs_command" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l format -d 'text, concise, json, sarif, github, gitlab, junit, checkstyle, rdjson or markdown; FORMAT=FILE writes it to a file; can be repeated' -r -f -a "text\t''
 concise\t''
 json\t''
@@ -846,9 +849,6 @@ complete -c ackward -n "__fish_ackward_needs_command" -l broker -d 'Broker confi
 complete -c ackward -n "__fish_ackward_needs_command" -l broker-set -d 'A broker setting; can be repeated' -r
 complete -c ackward -n "__fish_ackward_needs_command" -l broker-version -d 'The broker release, whose defaults then apply' -r
 complete -c ackward -n "__fish_ackward_needs_command" -l add-suppressions -d 'Add a suppression comment with this reason for each finding that fails the run' -r
-complete -c ackward -n "__fish_ackward_needs_command" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
-complete -c ackward -n "__fish_ackward_needs_command" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
-complete -c ackward -n "__fish_ackward_needs_command" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l show-settings -d 'Show the options that apply to a file and where each is set, without checking it' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l color -d 'Colour the output' -r -f -a "auto\t''
 always\t''
@@ -856,6 +856,9 @@ never\t''"
 complete -c ackward -n "__fish_ackward_needs_command" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_needs_command" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_needs_command" -l render -d 'Run helm and kustomize, and read each values file and overlay as an environment'
+complete -c ackward -n "__fish_ackward_needs_command" -l tracked -d 'Ignore files that are not tracked by git'
+complete -c ackward -n "__fish_ackward_needs_command" -l staged -d 'Check the files as git would commit them; implies --tracked'
+complete -c ackward -n "__fish_ackward_needs_command" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_needs_command" -l fail-on-unchecked -d 'Report each file or client that could not be checked as an error'
 complete -c ackward -n "__fish_ackward_needs_command" -l statistics -d 'Show the number of findings per rule instead of the findings'
 complete -c ackward -n "__fish_ackward_needs_command" -l show-info -d 'Show infos in the text output of a directory, instead of counting them'
@@ -868,9 +871,6 @@ complete -c ackward -n "__fish_ackward_needs_command" -l preview -d 'Also run pr
 complete -c ackward -n "__fish_ackward_needs_command" -l fix -d 'Apply safe fixes'
 complete -c ackward -n "__fish_ackward_needs_command" -l unsafe-fixes -d 'With --fix or --diff, include fixes that may change the client\'s behaviour'
 complete -c ackward -n "__fish_ackward_needs_command" -l diff -d 'Print the fixes as a diff instead of applying them'
-complete -c ackward -n "__fish_ackward_needs_command" -l tracked -d 'Ignore files that are not tracked by git'
-complete -c ackward -n "__fish_ackward_needs_command" -l staged -d 'Check the files as git would commit them; implies --tracked'
-complete -c ackward -n "__fish_ackward_needs_command" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_needs_command" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_needs_command" -s V -l version -d 'Print version'
 complete -c ackward -n "__fish_ackward_needs_command" -a "check" -d 'Check client configuration (the default command)'
@@ -1055,6 +1055,9 @@ auto\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l profile -d 'Activate these application profiles, the last with the highest priority [default: each in turn]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l stdin-filename -d 'File name for standard input; without a PATH, read standard input' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l config -d 'Use this configuration file instead of the nearest ackward.toml' -r -F
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l format -d 'text, concise, json, sarif, github, gitlab, junit, checkstyle, rdjson or markdown; FORMAT=FILE writes it to a file; can be repeated' -r -f -a "text\t''
 concise\t''
 json\t''
@@ -1712,13 +1715,13 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l broker -d 'Bro
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l broker-set -d 'A broker setting; can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l broker-version -d 'The broker release, whose defaults then apply' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l add-suppressions -d 'Add a suppression comment with this reason for each finding that fails the run' -r
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-settings -d 'Show the options that apply to a file and where each is set, without checking it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l render -d 'Run helm and kustomize, and read each values file and overlay as an environment'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l tracked -d 'Ignore files that are not tracked by git'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l staged -d 'Check the files as git would commit them; implies --tracked'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l fail-on-unchecked -d 'Report each file or client that could not be checked as an error'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l statistics -d 'Show the number of findings per rule instead of the findings'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-info -d 'Show infos in the text output of a directory, instead of counting them'
@@ -1731,9 +1734,6 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l preview -d 'Al
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l fix -d 'Apply safe fixes'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l unsafe-fixes -d 'With --fix or --diff, include fixes that may change the client\'s behaviour'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff -d 'Print the fixes as a diff instead of applying them'
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l tracked -d 'Ignore files that are not tracked by git'
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l staged -d 'Check the files as git would commit them; implies --tracked'
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l color -d 'Colour the output' -r -f -a "auto\t''
 always\t''
