@@ -14,6 +14,7 @@ use super::{
     cache::Cache,
     declared::{ConfigServer, DeclaredService},
     editor_texts::EditorTexts,
+    unchanged,
 };
 use crate::{
     base::{
@@ -28,7 +29,7 @@ use crate::{
 /// The memory budget for scanned file contents, which are cached because several readers search each file.
 const MAX_CACHED_BYTES: usize = 48 << 20;
 /// The total size of the files for which [`Files::derived`] keeps a value. A value is a few times as large as its file.
-const MAX_DERIVED_BYTES: usize = 16 << 20;
+const MAX_DERIVED_BYTES: usize = 64 << 20;
 
 /// Why a file could not be read. A missing file is [`io::ErrorKind::NotFound`].
 pub(crate) type ReadError = Arc<io::Error>;
@@ -375,17 +376,22 @@ impl Files {
         self.cache.get_or_init(path, compute)
     }
 
-    /// Like [`Self::cached`], for a large value that is made from a file's text. It is kept only while the memory budget
+    /// Like [`Self::cached`], for a large value that depends only on a file. It is kept only while the memory budget
     /// allows.
     pub(crate) fn derived<T: Any + Send + Sync>(&self, source: &Source, derive: fn(&Source) -> T) -> Arc<T> {
         let path = self.path(source);
-        if self.derived_bytes.load(Ordering::Relaxed) >= MAX_DERIVED_BYTES {
-            return self.cache.get(&path).unwrap_or_else(|| Arc::new(derive(source)));
+        if let Some(kept) = self.cache.get::<Arc<T>>(&path) {
+            return Arc::clone(&kept);
         }
-        self.cached(&path, || {
+        if self.derived_bytes.load(Ordering::Relaxed) >= MAX_DERIVED_BYTES {
+            return Arc::new(derive(source));
+        }
+
+        let kept = self.cached(&path, || {
             self.derived_bytes.fetch_add(source.bytes().len(), Ordering::Relaxed);
-            derive(source)
-        })
+            unchanged::reuse(source, "", || derive(source))
+        });
+        Arc::clone(&kept)
     }
 }
 

@@ -13,7 +13,7 @@ use foldhash::HashMap;
 use crate::base::source::Source;
 
 /// Everything is dropped once the files with kept values have more than this many bytes.
-const MAX_SOURCE_BYTES: usize = 64 << 20;
+const MAX_SOURCE_BYTES: usize = 128 << 20;
 
 static KEPT: OnceLock<Mutex<KeptFiles>> = OnceLock::new();
 
