@@ -116,13 +116,11 @@ impl PartialEq for QueryResult {
         let [left, right] =
             [self, other].map(|Self { units, resource, text, interpolated, may_override }| {
                 let units = units.as_ref().map(|units| units.iter().map(Arc::as_ptr).collect::<Vec<_>>());
-                (
-                    units,
-                    resource.as_ref().map(|source| (source.name(), source.bytes())),
-                    text,
-                    interpolated,
-                    may_override,
-                )
+                // An evaluation keeps these files, and later steps read more of them than the query returned.
+                let definition = interpolated.as_ref().and_then(|value| value.definition.as_ref());
+                let files = [resource.as_ref(), definition.map(|location| &location.source)]
+                    .map(|file| file.map(|source| (source.name(), source.bytes())));
+                (units, files, text, interpolated, may_override)
             });
         left == right
     }
