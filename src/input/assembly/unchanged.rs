@@ -1,7 +1,8 @@
 //! Shares what depends only on a file's name and text between the passes of a process.
 //!
 //! A comparison checks two revisions, and an editor checks after each edit. Almost every file is the same each time.
-//! A value is reused only for the same bytes, so nothing has to be invalidated.
+//! A value is reused only for the same bytes, so nothing has to be invalidated. The evaluation of code also depends on
+//! other files, so `code/eval/incremental` keeps a record here and checks it before each use.
 
 use std::{
     any::{Any, TypeId},
@@ -12,7 +13,7 @@ use foldhash::HashMap;
 
 use crate::base::source::Source;
 
-/// Everything is dropped once the files with kept values have more than this many bytes.
+/// Everything is dropped once values were kept for this many bytes of text. Each version of a file counts.
 const MAX_SOURCE_BYTES: usize = 128 << 20;
 
 static KEPT: OnceLock<Mutex<KeptFiles>> = OnceLock::new();
@@ -29,7 +30,7 @@ struct KeptFile {
     values: HashMap<(TypeId, String), Arc<dyn Any + Send + Sync>>,
 }
 
-/// Keeps values for the rest of the process. With a single pass, that would only cost memory.
+/// Keeps values for the rest of the process. This costs memory, so call it only if there may be several passes.
 #[cfg(feature = "system")]
 pub(crate) fn enable() {
     KEPT.get_or_init(Mutex::default);

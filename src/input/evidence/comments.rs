@@ -87,7 +87,7 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
     String::from_utf8(text).unwrap_or_default()
 }
 
-/// Whether a byte within a line stays as it is, and starts neither a comment nor a string.
+/// Whether a byte stays as it is, and starts neither a comment nor a string, unless it is the first of its line.
 const fn is_plain(byte: u8) -> bool {
     !matches!(byte, b'\n' | b'\r' | b'"' | b'\'' | b'#' | b'/' | b'<' | b'{' | 0x80..)
 }

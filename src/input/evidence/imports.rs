@@ -28,7 +28,7 @@ pub(super) fn find_imports(text: &str, is_go: bool) -> Vec<Import<'_>> {
     let mut imports = Vec::new();
     let mut at = 0;
     let mut is_in_go_block = false;
-    // Most files lack this, and one search of the text costs less than one of each line.
+    // Most files lack `require(`, and one search of the text costs less than one of each line.
     let has_require = text.contains("require(");
 
     while at < text.len() {

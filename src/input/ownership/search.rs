@@ -42,7 +42,7 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
     })
 }
 
-/// Searches a file, unless an earlier pass did so with the same path in the project and the same further keys.
+/// Searches a file, unless an earlier pass did so with the same path in the project and the same checked keys.
 fn search_once(source: &Source, path: &str, keys: &[&'static str]) -> Vec<Evidence> {
     struct Searched(Vec<Evidence>);
     let scope =
