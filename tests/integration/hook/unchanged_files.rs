@@ -52,3 +52,22 @@ fn an_override_in_a_script_is_searched_in_each_revision() {
     assert_ne!(beside_sender(acks, &[(SCRIPT, &strong)], &[(SCRIPT, &weak)]), "");
     assert_eq!(beside_sender(acks, &[(SCRIPT, &weak)], &[(SCRIPT, &format!("set -e\n{weak}"))]), "");
 }
+
+#[test]
+fn a_property_that_keeps_its_value_and_place_may_read_another_variable() {
+    const APPLICATION: &str = "orders/src/main/resources/application.yml";
+    let sender = sender("acks").replace(
+        "class Sender {",
+        "import org.springframework.beans.factory.annotation.Value;\n\
+         @org.springframework.context.annotation.Configuration\nclass Sender { @Value(\"${app.acks}\") String acks;",
+    );
+    let before = [
+        CLIENT,
+        (SENDER, &sender),
+        (SCRIPT, "export BATCH_ACKS=1\nexport ORDER_ACKS=$X\n"),
+        (APPLICATION, "app:\n  acks: ${ORDER_ACKS:all}\n"),
+    ];
+
+    let found = outcome(&before, &[(APPLICATION, "app:\n  acks: ${BATCH_ACKS:all}\n")]);
+    assert!(found.contains("idempotence-silently-off start.sh:1"), "{found}");
+}
