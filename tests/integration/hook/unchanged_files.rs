@@ -49,7 +49,8 @@ fn an_override_in_a_script_is_searched_in_each_revision() {
     let [strong, weak] =
         ["all", "1"].map(|value| format!("export KAFKA_ACKS={value}\njava -jar orders.jar\n"));
 
-    assert_ne!(beside_sender(acks, &[(SCRIPT, &strong)], &[(SCRIPT, &weak)]), "");
+    let found = beside_sender(acks, &[(SCRIPT, &strong)], &[(SCRIPT, &weak)]);
+    assert!(found.contains("idempotence-silently-off start.sh:1"), "{found}");
     assert_eq!(beside_sender(acks, &[(SCRIPT, &weak)], &[(SCRIPT, &format!("set -e\n{weak}"))]), "");
 }
 
