@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use super::{
-    assignments::{Assignment, find_assignments},
+    assignments::{Assignment, AssignmentSearch},
     comments::without_comments,
     names::{is_listed, mentions},
     outline::Outline,
@@ -56,8 +56,9 @@ impl ReplicaSettings {
         let is_of_topic = |assignment: &Assignment| {
             !assignment.has_prefix && assignment.section.title.lines().any(|line| line == "kind: KafkaTopic")
         };
+        let search = AssignmentSearch::new(source);
         for key in [MINIMUM, DEFAULT_FACTOR, TOPIC_REPLICAS] {
-            for assignment in find_assignments(source, key) {
+            for assignment in search.find(key) {
                 if key == TOPIC_REPLICAS && !is_of_topic(&assignment) {
                     continue;
                 }
