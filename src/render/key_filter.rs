@@ -35,7 +35,7 @@ impl<'a> KeyFilter<'a> {
     /// Returns the key that prevents the client from starting, with secrets hidden.
     ///
     /// The key may be a stray line of a secret. Detecting that requires the whole file, because a client's
-    /// client omits malformed lines.
+    /// entries omit malformed lines.
     pub(super) fn refusal_key(&self, effective: &Effective<'_>, refusal: &Refusal) -> Option<String> {
         let key = effective.refusal_key(refusal)?;
         let source = self.client.source();

@@ -39,7 +39,7 @@ pub(crate) trait Assembler: Sync {
 pub(crate) struct Assembly {
     /// The unit's clients. Their `metadata.brokers` are indices among the brokers that have the same `file`.
     pub(crate) clients: Vec<LayeredClient>,
-    /// Files that are not to be checked on their own. Each `ParsedFile` replaces the parsed file, and only its
+    /// Files that are not to be checked on their own. Each replaces the file as it was parsed alone, and only its
     /// parts are checked.
     pub(crate) claimed: Vec<Arc<ParsedFile>>,
     /// Files that this unit's clients read but that belong to other units.

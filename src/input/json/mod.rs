@@ -2,7 +2,7 @@
 //! booleans are read as strings, and the last of two duplicate keys wins. Parsing continues after an error,
 //! so the rest of the file is still read.
 //!
-//! The file has one part for each connector in the file. Start at [`read`]: `scan.rs` splits the text into
+//! Each connector in the file is one part. Start at [`read`]: `scan.rs` splits the text into
 //! tokens, and `parse.rs` builds a tree from them. `grammar.rs` makes the edits for fixes.
 
 mod grammar;
