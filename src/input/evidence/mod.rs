@@ -57,7 +57,7 @@ pub(crate) use self::{
     local_values::only_configures_tests,
     names::{guarantee_key, has_client_prefix, has_client_settings, mentions, squash, tuning_key, words},
     outline::{Line, Outline, Section},
-    scope::{is_documentation, is_searched, is_worth_searching},
+    scope::{is_documentation, is_searched, is_worth_searching, may_have_evidence},
     search::{SearchScope, search},
     tools::is_not_a_client,
     types::{Evidence, LibraryUse, Spelling, Subject},

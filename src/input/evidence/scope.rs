@@ -7,7 +7,7 @@ use memchr::memmem;
 
 use super::names::{is_listed, mentions};
 use crate::{
-    base::source::Span,
+    base::source::{Span, decode},
     input::layout::{FileType, is_source_code},
 };
 
@@ -64,7 +64,13 @@ pub(crate) fn is_documentation(path: &Path) -> bool {
 
 /// Whether a file may have evidence. This costs a small fraction of the search.
 pub(crate) fn is_worth_searching(name: &str, bytes: &[u8]) -> bool {
-    (AUTOMATON.is_match(bytes) || name.contains("afka")) && is_searched(name) && !header(bytes).contains(&0)
+    !header(bytes).contains(&0) && (AUTOMATON.is_match(bytes) || name.contains("afka")) && is_searched(name)
+}
+
+/// Like [`is_worth_searching`], for a file as it is on disk. Decoding all of a binary file would take very long.
+pub(crate) fn may_have_evidence(name: &str, bytes: &[u8]) -> bool {
+    let start = decode(&bytes[..bytes.len().min(4 * HEADER_BYTES)]);
+    !header(start.as_bytes()).contains(&0) && is_worth_searching(name, decode(bytes).as_bytes())
 }
 
 /// Returns the parts of a file that may have evidence, in order. In a large file that never mentions Kafka, a setting

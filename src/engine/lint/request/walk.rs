@@ -11,11 +11,10 @@ use ignore::gitignore::Gitignore;
 
 use super::ignore_rules::IgnoreRules;
 use crate::{
-    base::source::decode,
     base::text::pluralize,
     base::vfs::{DirEntry, DiskCase, FileKind, FileSystem, Listings},
     engine::lint::{error::describe_io_error, parallel},
-    input::evidence::{is_searched, is_worth_searching},
+    input::evidence::{is_searched, may_have_evidence},
     input::layout::{SkipReason, is_copy, skip_reason},
     input::reader::is_candidate,
 };
@@ -259,8 +258,7 @@ fn classify_entry(file: DirEntry, file_system: &dyn FileSystem) -> Option<WalkEn
     if !is_candidate(&lossy_name(&file)) {
         // A file without a reader is only searched for evidence of a client.
         let bytes = (file.kind == FileKind::File).then(|| file_system.read_listed(&file.path))?.ok()?;
-        return is_worth_searching(&lossy_name(&file), decode(&bytes).as_bytes())
-            .then_some(WalkEntry::File(file.path));
+        return may_have_evidence(&lossy_name(&file), &bytes).then_some(WalkEntry::File(file.path));
     }
     if file.kind == FileKind::File || file_system.is_file(&file.path) {
         return Some(WalkEntry::File(file.path));
