@@ -251,6 +251,13 @@ fn find_pom(group: &str, artifact: &str, from: &Pom, files: &Files) -> Option<Ar
 
 /// Returns the modules that may have these coordinates, other than `user`.
 pub(super) fn modules_with(group: &str, artifact: &str, user: &Path, files: &Files) -> Vec<PathBuf> {
+    struct Providers(Vec<PathBuf>);
+    // Every module that depends on `user` asks again, once for each of its profiles.
+    let key = user.join(format!("\0{group}\0{artifact}"));
+    files.cached(&key, || Providers(search_modules_with(group, artifact, user, files))).0.clone()
+}
+
+fn search_modules_with(group: &str, artifact: &str, user: &Path, files: &Files) -> Vec<PathBuf> {
     if artifact.contains(['/', '\\']) || artifact.starts_with('.') {
         return Vec::new();
     }
