@@ -176,7 +176,15 @@ impl Pom {
             dependencies: concat(&profile.dependencies, &self.dependencies),
             managed: concat(&profile.managed, &self.managed),
             modules: [&self.modules[..], &profile.modules].concat(),
-            ..self.clone()
+            // `..self.clone()` would copy the long lists above a second time.
+            path: self.path.clone(),
+            group: self.group.clone(),
+            artifact: self.artifact.clone(),
+            version: self.version.clone(),
+            parent: self.parent.clone(),
+            plugins: self.plugins.clone(),
+            profiles: self.profiles.clone(),
+            ..*self
         }
     }
 }

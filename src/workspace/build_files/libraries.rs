@@ -118,7 +118,8 @@ pub struct BundledClients {
 impl Library {
     /// Looks up a library by its Maven group and artifact ids.
     pub fn of(group: &str, artifact: &str) -> Option<&'static Self> {
-        LIBRARIES.iter().find(|library| library.has_artifact(group, strip_scala_suffix(artifact)))
+        let artifact = strip_scala_suffix(artifact);
+        LIBRARIES.iter().find(|library| library.has_artifact(group, artifact))
     }
 
     /// Looks up a BOM that selects the version of Cloud Stream's binder.
@@ -127,7 +128,9 @@ impl Library {
     }
 
     fn has_artifact(&self, group: &str, artifact: &str) -> bool {
-        self.artifacts.iter().any(|listed| listed.split_once(':') == Some((group, artifact)))
+        self.artifacts
+            .iter()
+            .any(|listed| listed.ends_with(artifact) && listed.split_once(':') == Some((group, artifact)))
     }
 
     /// Looks up a library by its name in the version table.
