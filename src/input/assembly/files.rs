@@ -360,13 +360,15 @@ impl Files {
 
     /// Returns a directory and its parents, up to the root of the repository.
     pub(crate) fn ancestors<'p>(&self, directory: &'p Path) -> impl Iterator<Item = &'p Path> {
-        struct IsRepository(bool);
         std::iter::successors(Some(directory), |directory| {
-            let parent = directory.parent()?;
-            let probe = || IsRepository(self.file_system.is_repository(directory));
-            let is_repository = self.cached(directory, probe).0;
-            (!is_repository).then_some(parent)
+            directory.parent().filter(|_| !self.is_repository(directory))
         })
+    }
+
+    /// Whether a directory is the root of a git repository.
+    pub(crate) fn is_repository(&self, directory: &Path) -> bool {
+        struct IsRepository(bool);
+        self.cached(directory, || IsRepository(self.file_system.is_repository(directory))).0
     }
 
     /// Computes a value once for each type and path. Use a dedicated type for each purpose.

@@ -106,7 +106,7 @@ pub(crate) fn build_root<'p>(directory: &'p Path, files: &Files) -> Option<&'p P
 /// without one, the outermost enclosing directory with a build file.
 pub(crate) fn search_root<'p>(directory: &'p Path, files: &Files) -> &'p Path {
     let has_build_file = |directory: &&Path| has_build_file(directory, files);
-    let repository = files.ancestors(directory).last().filter(|top| files.file_system().is_repository(top));
+    let repository = files.ancestors(directory).last().filter(|top| files.is_repository(top));
     repository.unwrap_or_else(|| {
         let nearest = directory.ancestors().find(has_build_file);
         let outer = |inner: &&'p Path| inner.ancestors().skip(1).take(2).find(has_build_file);

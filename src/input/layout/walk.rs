@@ -31,8 +31,7 @@ pub(crate) struct Walk<'a, F> {
 impl<'a, F: Fn(&Path) -> bool> Walk<'a, F> {
     /// Starts a walk at `root`. It visits only those subdirectories that `enters` accepts.
     pub(crate) fn new(root: &Path, files: &'a Files, enters: F) -> Self {
-        let is_in_repository =
-            files.ancestors(root).last().is_some_and(|top| files.file_system().is_repository(top));
+        let is_in_repository = files.ancestors(root).last().is_some_and(|top| files.is_repository(top));
         let is_project =
             is_in_repository || files.project().is_requested(root) || has_build_file(root, files);
         let remaining = if is_project { usize::MAX } else { MAX_DIRECTORIES_ELSEWHERE };

@@ -155,7 +155,7 @@ pub(super) fn consumer_image_in_templates(
 pub(super) fn nearby_directories(directory: &Path, files: &Files) -> Arc<NearbyDirectories> {
     files.cached(directory, || {
         let top = files.ancestors(directory).last().unwrap_or(directory);
-        let is_repository = files.file_system().is_repository(top);
+        let is_repository = files.is_repository(top);
         let is_inside = |path: &Path| {
             let name = files.name(path);
             is_repository || (!name.starts_with("..") && Path::new(&name).is_relative())
