@@ -64,10 +64,10 @@ impl SourceFile {
         })
     }
 
-    /// Returns a copy that owns its IR and frees it when dropped. The IR stays shared if other modules are
-    /// likely to need it.
+    /// Returns a copy that owns its IR and frees it when dropped. The IR stays shared if it is likely to be needed
+    /// again: a module is often evaluated for another one first, and assembled later.
     pub(super) fn detached_copy(&self) -> Self {
-        let is_shared = (self.has_marker && !self.is_test) || self.unit.get().is_some();
+        let is_shared = self.has_marker || self.unit.get().is_some();
         let unit = if is_shared { Arc::clone(&self.unit) } else { Arc::default() };
         Self { path: self.path.clone(), source: self.source.clone(), unit, ..*self }
     }
