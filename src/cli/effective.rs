@@ -56,8 +56,8 @@ pub enum EffectiveFormatName {
 /// Prints the effective values of each client.
 pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     args.output.redirect(args.reading.named_files(), terminal)?;
-    let mut reading = Reading::prepare(&build_scope(&args.reading, (&args.reading).into())?, terminal)?;
-    let read = reading.read(terminal);
+    let scope = build_scope(&args.reading, (&args.reading).into())?;
+    let (reading, read) = Reading::prepare_and_read(&scope, terminal)?;
 
     let mut configs = Vec::new();
     for (task, parsed) in &read {

@@ -60,6 +60,23 @@ impl Reading {
         Ok(Self { tasks, documents: DocumentCache::default(), lookup, failed, all_excluded })
     }
 
+    /// Like [`Self::prepare`] and then [`Self::read`], but finds the settings only of the files that are loaded. That
+    /// saves reading the builds of all other modules.
+    #[cfg(feature = "system")]
+    pub(crate) fn prepare_and_read(
+        scope: &Scope,
+        notices: &mut dyn Notices,
+    ) -> Result<(Self, Clients), Error> {
+        let FileRequest { lookup, inputs, failed, all_excluded, .. } =
+            FileRequest::new(Arc::new(Disk), scope, notices)?;
+        let loaded = load_clients(lookup.clone(), inputs, notices)?;
+
+        let mut reading =
+            Self { tasks: Vec::new(), documents: DocumentCache::default(), lookup, failed, all_excluded };
+        let clients = reading.report_unread(loaded, notices);
+        Ok((reading, clients))
+    }
+
     /// Maps over the files in order, in parallel if there are many.
     pub fn map_tasks<T: Send>(&self, notices: &mut dyn Notices, work: impl Fn(&Task) -> T + Sync) -> Vec<T> {
         parallel::map_with_progress(self.tasks.iter().collect(), notices, |task| work(task))
@@ -74,7 +91,11 @@ impl Reading {
         let lookup = self.lookup.with_overlay(self.documents.sources());
         let loaded = load_clients(lookup, inputs, notices).map_err(|error| notices.error(&error));
         self.failed |= loaded.is_err();
-        let (documents, errors) = loaded.unwrap_or_default();
+        self.report_unread(loaded.unwrap_or_default(), notices)
+    }
+
+    /// Reports unreadable files and exceeded limits, and returns the files that were loaded.
+    fn report_unread(&mut self, (documents, errors): Loaded, notices: &mut dyn Notices) -> Clients {
         for (input, error) in errors {
             self.report_read_error(&input, &error, notices);
         }
@@ -92,7 +113,8 @@ impl Reading {
 }
 
 /// The result of loading clients: the parsed files, and an error for each unreadable file.
-type Loaded = (Vec<(Arc<Task>, Arc<ParsedFile>)>, Vec<(Input, Error)>);
+type Loaded = (Clients, Vec<(Input, Error)>);
+type Clients = Vec<(Arc<Task>, Arc<ParsedFile>)>;
 
 /// Loads the clients that `inputs` contribute to. Requested files come first.
 pub(crate) fn load_clients(
