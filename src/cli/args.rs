@@ -78,7 +78,11 @@ impl Cli {
 
         let matches = match command.try_get_matches_from_mut(&args) {
             Err(error) if error.kind() == ErrorKind::DisplayHelp => {
-                Self::top_level_help().try_get_matches_from(&args)?
+                let mut help = Self::top_level_help();
+                if args.iter().any(|arg| arg == "--help") {
+                    help = help.mut_subcommand("check", |check| check.defer(with_all_flags_of_check));
+                }
+                help.try_get_matches_from(&args)?
             }
             Err(error)
                 if error.kind() == ErrorKind::DisplayVersion && !Self::asks_only_for_version(&args) =>
@@ -125,6 +129,11 @@ impl Cli {
         );
         command.mut_subcommands(|subcommand| subcommand.hide(true)).help_template(template)
     }
+}
+
+/// Adds the flags of `check` with none hidden. clap would otherwise give each flag a paragraph in the long help.
+fn with_all_flags_of_check(check: clap::Command) -> clap::Command {
+    <CheckArgs as clap::Args>::augment_args(check).mut_args(|arg| arg.hide_short_help(false))
 }
 
 fn format_groups(command: &clap::Command) -> String {
