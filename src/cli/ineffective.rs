@@ -10,12 +10,13 @@ use crate::{
     analysis::{report::Report, rule::rule},
     base::{sort::sorted_unique, source::slash_path},
     input::layout::{PYPROJECT, is_properties},
+    workspace::project::MISNAMED_FILE,
 };
 
 const REPORT_EXTENSIONS: [&str; 7] = ["csv", "html", "json", "md", "sarif", "svg", "xml"];
 const OTHER_CONFIGURATIONS: [&str; 10] = [
     ".ackward.json",
-    ".ackward.toml",
+    MISNAMED_FILE,
     ".ackward.yaml",
     ".ackward.yml",
     ".ackwardignore",
@@ -61,7 +62,7 @@ pub(super) fn in_subdirectories(report: &Report, named: &[PathBuf]) -> Vec<Strin
     let unnamed = sorted_unique(directories)
         .into_iter()
         .filter(|directory| !named.iter().any(|path| path == directory));
-    let hidden = unnamed.map(|directory| directory.join(".ackward.toml")).filter(|path| path.is_file());
+    let hidden = unnamed.map(|directory| directory.join(MISNAMED_FILE)).filter(|path| path.is_file());
     hidden.map(|path| describe_unread(&slash_path(&path))).collect()
 }
 

@@ -147,6 +147,7 @@ fn run_options(args: &CheckArgs, targets: &[FormatSpec]) -> RunOptions {
 
     RunOptions {
         lists_changes: args.comparison.diff_base.is_some() && targets.iter().any(shows_changes),
+        shows_only_new_problems: shows_only_new_problems(args, targets),
         required: Requirement::of_flag(&args.require, &args.reading.profile, args.as_written),
         purpose: Purpose::Findings,
         fails_on_unchecked: args.fail_on_unchecked,
@@ -160,6 +161,16 @@ fn run_options(args: &CheckArgs, targets: &[FormatSpec]) -> RunOptions {
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
         ..RunOptions::default()
     }
+}
+
+/// Whether a comparison prints and writes nothing but new warnings, errors and notices, as the hook does.
+fn shows_only_new_problems(args: &CheckArgs, targets: &[FormatSpec]) -> bool {
+    let shows_more = args.show_info || args.show_suppressed || args.statistics || !args.select.is_empty();
+    args.quiet
+        && targets.iter().all(|target| target.format == Format::Text)
+        && !shows_more
+        && !args.fixes.diff
+        && !writes_during_check(args)
 }
 
 fn overrides(args: &CheckArgs) -> Overrides {

@@ -13,6 +13,7 @@ use super::{
         diff_base,
         newly_failing::baseline_step,
         review::{Comparison, review},
+        shortcut::{HeldMessages, Shortcut, has_same_clients, is_silent},
     },
     edit::suppressions,
     pass::{
@@ -50,8 +51,42 @@ impl Check {
         options: RunOptions,
         notices: &mut dyn Notices,
     ) -> Result<Run, Error> {
-        let request = self.find_files(options, notices)?;
+        let (request, file_system) = self.find_files(options, notices)?;
+        if let Some(run) = self.take_shortcut(&request, &*file_system, notices) {
+            return Ok(run);
+        }
         self.run_all_steps(request, notices)
+    }
+
+    /// Returns a passing result if the files that a change can affect show that it adds no problem.
+    fn take_shortcut(
+        &self,
+        request: &FileRequest,
+        file_system: &dyn FileSystem,
+        notices: &mut dyn Notices,
+    ) -> Option<Run> {
+        let revision =
+            self.diff_base.as_ref().filter(|_| request.lookup.options().shows_only_new_problems)?;
+        let shortcut = Shortcut::find(revision, self, request, file_system)
+            .inspect_err(|reason| log::debug!("comparing all files, because {reason}"))
+            .ok()?;
+
+        let run = self.run_shortcut(&shortcut, &mut HeldMessages::new(notices));
+        if run.is_none() {
+            log::debug!("comparing all files, because the affected ones differ or have something to report");
+        }
+        run
+    }
+
+    fn run_shortcut(&self, shortcut: &Shortcut, messages: &mut HeldMessages<'_>) -> Option<Run> {
+        let (pass, context) = self.first_pass(&shortcut.request, messages).ok()?;
+        // The comparison looks at each changed path, so this must come before it.
+        if shortcut.has_read_changed_document() {
+            return None;
+        }
+
+        let run = self.run_later_steps(pass, &context, shortcut.request.clone(), messages).ok()?;
+        is_silent(&run, messages).then_some(run)
     }
 
     pub(super) fn run_request(
@@ -71,29 +106,42 @@ impl Check {
     }
 
     /// Turns the requested files into the result of the run.
-    fn run_all_steps(&self, mut request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
-        // Load the files and run the rules.
-        let (mut pass, context) = self.first_pass(&request, notices)?;
+    fn run_all_steps(&self, request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
+        let (pass, context) = self.first_pass(&request, notices)?;
+        self.run_later_steps(pass, &context, request, notices)
+    }
 
+    /// Edits the files and compares the result, once the files are loaded and the rules have run.
+    fn run_later_steps(
+        &self,
+        mut pass: Pass,
+        context: &Context,
+        mut request: FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<Run, Error> {
         // Edit the files. A step that writes them returns a new pass, which describes the edited files.
         if let Some(revision) = &self.diff_base
             && self.mending.which.is_some()
         {
             diff_base::prepare_fixes(revision, &self.scope, &self.brokers, &request, &mut pass)?;
         }
-        pass = self.fix(pass, &mut request, &context, notices)?;
-        pass = self.add_suppression_comments(pass, &mut request, &context, notices)?;
+        pass = self.fix(pass, &mut request, context, notices)?;
+        pass = self.add_suppression_comments(pass, &mut request, context, notices)?;
 
         // These come after the edits, so that they appear once and describe the final files.
         pass.emit_final_notices(&request, notices);
 
-        let comparison = self.compare_with_base(&mut pass, &request, &context, notices)?;
+        let comparison = self.compare_with_base(&mut pass, &request, context, notices)?;
         pass.apply_baselines(&self.baselines, self.coverage(), comparison.base_lookup(), &request, notices)?;
         Ok(self.build_result(pass, comparison, &request, notices))
     }
 
-    /// Finds the files to check, on the disk or among those that git tracks.
-    fn find_files(&self, options: RunOptions, notices: &mut dyn Notices) -> Result<FileRequest, Error> {
+    /// Finds the files to check, on the disk or among those that git tracks. Also returns the file system that has them.
+    fn find_files(
+        &self,
+        options: RunOptions,
+        notices: &mut dyn Notices,
+    ) -> Result<(FileRequest, Arc<dyn FileSystem>), Error> {
         let in_work_tree = WorkTreeOptions {
             here: &self.scope.here,
             reads_index: options.reads_index,
@@ -108,12 +156,12 @@ impl Check {
 
         // With a record of its inputs, a comparison can skip a base revision in which none of them differs.
         let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
-        let mut request = find(file_system, &self.scope, notices)?;
+        let mut request = find(Arc::clone(&file_system), &self.scope, notices)?;
         request.work_tree = work_tree;
         request.lookup = request.lookup.with_options(self.complete_options(options));
 
         request.reject_empty_input()?;
-        Ok(request)
+        Ok((request, file_system))
     }
 
     /// Returns the files that git tracks, and the untracked ones that the user named or a render needs.
@@ -232,6 +280,7 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Run {
         let baseline_step = baseline_step(&self.baselines, &request.lookup, &pass.run);
+        let has_same_clients = has_same_clients(&comparison, &pass);
         let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
 
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
@@ -248,6 +297,7 @@ impl Check {
             release_problem,
             review,
             new_gaps,
+            has_same_clients,
             baseline_step,
             ..run.details
         };

@@ -47,8 +47,9 @@ pub(super) struct ModuleListing {
 
 pub(super) struct IndexedFile {
     pub path: PathBuf,
-    /// The hashes of the file's JVM package and of the names that it imports.
-    package: Option<u64>,
+    /// The file's package, if it is JVM code.
+    pub package: Option<String>,
+    /// The hashes of that package and of the names that the file imports.
     imports: Box<[u64]>,
     file: OnceLock<Option<SourceFile>>,
 }
@@ -88,8 +89,7 @@ impl ModuleListing {
         sources.sort_by(|a, b| a.source.name().cmp(b.source.name()));
 
         let has_marker = sources.iter().any(|file| file.has_marker);
-        let mentions_kafka = has_marker
-            || sources.iter().any(|file| file.source.contains_any(&["afka", "reactive.messaging"]));
+        let mentions_kafka = has_marker || sources.iter().any(SourceFile::mentions_kafka);
         let is_spring_application = !mentions_kafka
             && sources
                 .iter()
@@ -128,8 +128,9 @@ impl ModuleListing {
 
 impl IndexedFile {
     fn new(file: SourceFile, keep_in_memory: bool) -> Self {
-        let package = file.front_end.dialect.is_jvm.then(|| hash(file.package().as_bytes()));
-        let mut imports: Vec<u64> = file.imported_names().into_iter().map(hash).chain(package).collect();
+        let package = file.front_end.dialect.is_jvm.then(|| file.package());
+        let names = file.imported_names().into_iter().chain(package.as_deref().map(str::as_bytes));
+        let mut imports: Vec<u64> = names.map(hash).collect();
         imports.sort_unstable();
         imports.dedup();
         let path = file.path.clone();
@@ -142,13 +143,15 @@ impl IndexedFile {
     }
 }
 
-impl BuildIndex {
-    pub(super) fn for_root(root: &Path, files: &Files) -> Arc<Self> {
-        files.cached(root, || Self::read(root, files))
-    }
+/// The directories whose code is analysed together: source trees, and other directories with source files.
+pub(super) struct ModuleRoots {
+    pub roots: Vec<PathBuf>,
+    pub is_complete: bool,
+}
 
-    fn read(root: &Path, files: &Files) -> Self {
-        let is_project = files.file_system().is_repository(root) || has_build_file(root, files);
+impl ModuleRoots {
+    pub(super) fn below(root: &Path, files: &Files) -> Self {
+        let is_project = files.is_repository(root) || has_build_file(root, files);
         // A source tree is one module, so the walk does not enter its packages.
         let mut walk = Walk::new(root, files, |directory| {
             !is_hidden(directory) && !directory.parent().is_some_and(|parent| is_source_tree(parent, files))
@@ -158,8 +161,19 @@ impl BuildIndex {
                 || files.list(directory).iter().any(|entry| front_end(entry.name()).is_some())
         };
         let visited = walk.by_ref().take(if is_project { usize::MAX } else { MAX_DIRECTORIES_WITHOUT_BUILD });
-        let modules: Vec<_> =
-            visited.filter(has_code).map(|directory| ModuleListing::for_root(&directory, files)).collect();
+        let roots = visited.filter(has_code).collect();
+        Self { roots, is_complete: walk.is_complete() }
+    }
+}
+
+impl BuildIndex {
+    pub(super) fn for_root(root: &Path, files: &Files) -> Arc<Self> {
+        files.cached(root, || Self::read(root, files))
+    }
+
+    fn read(root: &Path, files: &Files) -> Self {
+        let ModuleRoots { roots, is_complete } = ModuleRoots::below(root, files);
+        let modules: Vec<_> = roots.iter().map(|root| ModuleListing::for_root(root, files)).collect();
 
         let mut packages = HashMap::<_, Vec<_>>::default();
         let mut importers = HashMap::<_, Vec<_>>::default();
@@ -168,12 +182,12 @@ impl BuildIndex {
                 for name in &entry.imports {
                     importers.entry(*name).or_default().push((module, file));
                 }
-                if let Some(package) = entry.package {
-                    packages.entry(package).or_default().push((module, file));
+                if let Some(package) = &entry.package {
+                    packages.entry(hash(package.as_bytes())).or_default().push((module, file));
                 }
             }
         }
-        Self { modules, is_complete: walk.is_complete(), packages, importers }
+        Self { modules, is_complete, packages, importers }
     }
 
     /// Returns the files of a JVM package.

@@ -50,7 +50,17 @@ impl SourceFile {
     pub(super) fn read(path: &Path, root: &Path, files: &Files) -> Option<Self> {
         let front_end = front_end(file_name(path))?;
         let source = files.scan_once(path, is_worth_searching).ok()?;
-        Some(Self {
+        Some(Self::new(path, source, front_end, root, files))
+    }
+
+    pub(super) fn new(
+        path: &Path,
+        source: Source,
+        front_end: &'static FrontEnd,
+        root: &Path,
+        files: &Files,
+    ) -> Self {
+        Self {
             path: path.to_owned(),
             has_marker: if front_end.dialect.is_python() {
                 python_markers::may_configure_client(front_end, path, &source, files)
@@ -61,7 +71,7 @@ impl SourceFile {
             front_end,
             is_test: is_test_code(path, root, files),
             unit: Arc::default(),
-        })
+        }
     }
 
     /// Returns a copy that owns its IR and frees it when dropped. The IR stays shared if it is likely to be needed
@@ -70,6 +80,15 @@ impl SourceFile {
         let is_shared = self.has_marker || self.unit.get().is_some();
         let unit = if is_shared { Arc::clone(&self.unit) } else { Arc::default() };
         Self { path: self.path.clone(), source: self.source.clone(), unit, ..*self }
+    }
+
+    pub(super) fn mentions_kafka(&self) -> bool {
+        self.has_marker || self.source.contains_any(&["afka", "reactive.messaging"])
+    }
+
+    /// Whether the file may configure a client, and the run has not left it out as a test.
+    pub(super) fn needs_evaluation(&self, files: &Files) -> bool {
+        self.has_marker && !(self.is_test && files.project().is_skipped(self.source.name()))
     }
 
     /// Returns the names in the file's imports. On the JVM, these are classes, members and wildcard-imported
@@ -108,12 +127,12 @@ impl SourceFile {
     }
 
     /// Returns the reason why a file that may configure a client cannot be checked, if any.
-    pub(super) fn reason_to_skip(&self) -> Option<Gap> {
+    pub(super) fn reason_to_skip(&self, files: &Files) -> Option<Gap> {
         let text = self.source.bytes();
         if text.len() > SIZE_LIMIT.max {
             return imports_client_library(self.front_end, text).then(|| SIZE_LIMIT.exceeded());
         }
-        let is_unparsed = self.has_marker && self.unit().is_none();
+        let is_unparsed = self.needs_evaluation(files) && self.unit().is_none();
         is_unparsed.then(|| {
             Gap::new(GapKind::SOURCE_CODE, "source code", "the parser cannot recover from a syntax error")
         })

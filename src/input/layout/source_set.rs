@@ -26,6 +26,11 @@ impl<'p> SourceSet<'p> {
     /// Returns the source set whose code or resources contain `directory`. Other directories in `src` may be packages:
     /// `src/it/java` is a source set, but `src/it/acme` is an Italian package.
     pub(crate) fn containing(directory: &'p Path) -> Option<Self> {
+        Self::at(Self::language_directory(directory)?.parent()?)
+    }
+
+    /// Returns the directory of a source set's code or resources, such as `src/main/java`, at or above `directory`.
+    pub(crate) fn language_directory(directory: &'p Path) -> Option<&'p Path> {
         if !may_be_in_src(directory) {
             return None;
         }
@@ -36,7 +41,10 @@ impl<'p> SourceSet<'p> {
                 &file_name(directory).split(|c: char| !c.is_alphabetic()).next().unwrap_or_default(),
             )
         };
-        directory.ancestors().filter(is_language).find_map(|language| Self::at(language.parent()?))
+        directory
+            .ancestors()
+            .filter(is_language)
+            .find(|language| language.parent().and_then(Self::at).is_some())
     }
 
     /// Returns the enclosing `src/main` or test source set. Unlike [`Self::containing`], it also covers directories

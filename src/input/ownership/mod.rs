@@ -16,4 +16,6 @@ pub(crate) use defaults::may_override;
 pub(crate) use module_search::search_module;
 pub(crate) use owner::{Owner, includes, service_of};
 pub(crate) use reach::{OwnedLine, Reach};
+#[cfg(all(feature = "system", feature = "tree-sitter"))]
+pub(crate) use search::may_set_names;
 pub(crate) use search::{ProjectSearch, evidence_in};

@@ -51,6 +51,15 @@ fn search_once(source: &Source, path: &str, keys: &[&'static str]) -> Vec<Eviden
     unchanged::reuse(source, &arguments, || Searched(search(source, path, scope, keys))).0.clone()
 }
 
+/// Whether the search for names reads a file. Most source code only reads variables and properties.
+pub(crate) fn may_set_names(source: &Source) -> bool {
+    let name = source.file_name();
+    !is_read_as_code(name)
+        || is_module_file(name)
+        || source.contains_any(&SETTERS)
+        || source.contains_any(&LAUNCHERS)
+}
+
 /// Returns a file's path in its project, unless it is documentation, test code or a copy of a library.
 pub(super) fn searched_path<'p>(path: &'p Path, files: &Files) -> Option<&'p Path> {
     let directory = path.parent()?;
@@ -105,12 +114,7 @@ impl ProjectSearch {
     fn texts(&self, files: &Files) -> Arc<IndexedTexts> {
         let may_set_name = |path: &PathBuf| {
             let source = files.scan(path).ok()?;
-            let name = file_name(path);
-            let may_set = !is_read_as_code(name)
-                || is_module_file(name)
-                || source.contains_any(&SETTERS)
-                || source.contains_any(&LAUNCHERS);
-            (may_set && !source.bytes().contains(&0) && searched_path(path, files).is_some())
+            (may_set_names(&source) && !source.bytes().contains(&0) && searched_path(path, files).is_some())
                 .then_some(source)
         };
         let paths = self.paths.iter().filter(|path| !files.project().is_excluded_or_test(path));

@@ -188,6 +188,11 @@ impl WorkTree {
         self.untracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))
     }
 
+    /// Returns the absolute paths of the tracked symbolic links.
+    pub(crate) fn links(&self) -> impl Iterator<Item = PathBuf> {
+        self.links.iter().map(|path| self.absolute(path))
+    }
+
     /// Returns the absolute paths of the tracked files that a sparse checkout has.
     pub(crate) fn checked_out_files(&self) -> impl Iterator<Item = PathBuf> {
         self.tracked.iter().filter(|path| !self.is_left_out(path)).map(|path| self.absolute(path))
@@ -270,7 +275,7 @@ impl WorkTree {
             revision.replace(self.absolute(path), Entry::File(StoredFile::new(&self.objects, id, path)));
         }
         // An unchanged link can lead to a changed file.
-        for path in self.links.iter().map(|path| self.absolute(path)) {
+        for path in self.links() {
             if let Ok(target) = path.read_link() {
                 revision.files.set(&path, link(&path, &target));
             }

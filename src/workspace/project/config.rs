@@ -19,6 +19,9 @@ use crate::{analysis::finding::Severity, base::source::Source, kafka::Role};
 
 /// The file name of a project's configuration.
 pub const FILE_NAME: &str = "ackward.toml";
+/// The name that other linters would use. Such a file is not read, and gets a warning.
+#[cfg(feature = "system")]
+pub(crate) const MISNAMED_FILE: &str = ".ackward.toml";
 
 /// The contents of `ackward.toml`. Paths are relative to its directory.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]

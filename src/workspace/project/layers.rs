@@ -213,6 +213,19 @@ impl Project {
             .any(|(_, layer)| !layer.config.overrides.is_empty() || !layer.config.pipelines.is_empty())
             || self.inherits_requirements()
     }
+
+    /// Returns the `[[override]]` blocks that match `file` in each configuration file that may apply to it.
+    pub(crate) fn matching_overrides(&self, file: &Path) -> Vec<Vec<usize>> {
+        self.enclosing_layers().map(|(_, layer)| layer.overrides_for(file, &self.here)).collect()
+    }
+
+    /// Whether a block can get a warning that only a check of all clients finds: a pipeline, declared files, or a
+    /// requirement for some profiles.
+    pub(crate) fn may_warn_of_any_client(&self) -> bool {
+        self.enclosing_layers().any(|(_, layer)| {
+            !layer.config.pipelines.is_empty() || !layer.properties.is_empty() || layer.requires_profiles
+        })
+    }
 }
 
 fn index_pipelines(pipelines: &[Spanned<Pipeline>], directory: &Path) -> HashMap<PathBuf, Vec<usize>> {

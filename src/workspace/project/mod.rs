@@ -25,6 +25,8 @@ pub(crate) mod spelling;
 pub(crate) mod unmatched;
 mod weakening;
 
+#[cfg(feature = "system")]
+pub(crate) use config::MISNAMED_FILE;
 pub use config::{Config, FILE_NAME, FailOn};
 #[cfg(feature = "system")]
 pub(crate) use declarations::{Declaration, DeclarationKind};

@@ -22,6 +22,7 @@ pub(crate) mod review;
 mod set_up;
 mod several_clients;
 mod shared_ids;
+mod shortcut;
 mod sparse_checkout;
 mod split_files;
 mod staged;

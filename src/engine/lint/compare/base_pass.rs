@@ -310,7 +310,7 @@ impl<'a> History<'a> {
     }
 }
 
-fn is_document(path: &Path) -> bool {
+pub(super) fn is_document(path: &Path) -> bool {
     DOCUMENT_EXTENSIONS.iter().any(|extension| path.extension().unwrap_or_default() == *extension)
         && !is_candidate(file_name(path))
         && !file_name(path).starts_with("Dockerfile")

@@ -204,6 +204,12 @@ impl Baselines {
         }
     }
 
+    /// Whether the baseline at an absolute path exists and is valid.
+    pub(super) fn is_valid(path: &Path, lookup: &Lookup) -> bool {
+        let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
+        matches!(files.read(path), Ok(Some(_)))
+    }
+
     /// Accesses the baseline files, so that a change to one of them alone is compared with the base revision.
     pub(crate) fn record_as_inputs(&self, lookup: &Lookup, run: &Run) {
         for path in self.paths_to_read(lookup, run) {

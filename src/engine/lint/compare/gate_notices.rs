@@ -9,12 +9,12 @@ use super::base_pass::BasePass;
 use crate::{
     analysis::report::{GateNotice, Report},
     analysis::rows::ListedClient,
-    analysis::rule::rule,
+    analysis::rule::{Rule, rule},
     base::rule_id,
     base::sort::{group_by_key, sorted_unique},
     base::source::normalize_path,
     base::text::pluralize,
-    engine::lint::{pass::run::Pass, request::file_request::FileRequest},
+    engine::lint::{FileSettings, pass::run::Pass, request::file_request::FileRequest},
     input::document::ServiceName,
     workspace::project::{GovernedFile, Project},
 };
@@ -136,8 +136,8 @@ fn pair_services<'a>(
 /// Returns the files that have a requirement although a rule that enforces it is disabled.
 pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeSet<FileStatement> {
     let mut statements = BTreeSet::new();
-    for rule in [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule) {
-        for task in pass.run.tasks.iter().filter(|task| !task.applied.selection.rules.contains(rule)) {
+    for task in pass.run.tasks.iter() {
+        for rule in disabled_requirement_rules(&task.applied) {
             let project = &task.applied.project;
             let name = &task.input.shown;
             if request.lookup.options().required.is_some()
@@ -149,6 +149,12 @@ pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeS
         }
     }
     statements
+}
+
+/// Returns the rules that report a requirement and do not run on a file.
+pub(super) fn disabled_requirement_rules(applied: &FileSettings) -> impl Iterator<Item = &'static Rule> {
+    let rules = [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule);
+    rules.filter(|rule| !applied.selection.rules.contains(rule))
 }
 
 /// Merges the statements that differ only in the file name into one notice.

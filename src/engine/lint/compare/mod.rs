@@ -42,6 +42,7 @@
 //!
 //! # The other modules
 //!
+//! - `shortcut` passes a change from only the files that it can affect, before any of these steps runs on all files.
 //! - `changes` runs steps 4 to 7, together with the checks that need no pair of rows.
 //! - `old_files` and `changed_files` give the texts of both revisions, and `loss_comments` tells which comments are new.
 //! - `placeholder_reasons` voids a new comment whose reason is still `REASON`.
@@ -88,6 +89,7 @@ mod replica_changes;
 mod restored_names;
 pub(super) mod review;
 mod shared_ids;
+pub(super) mod shortcut;
 mod split_files;
 #[cfg(test)]
 mod tests;

@@ -34,7 +34,7 @@ use crate::{
         },
     },
     input::{
-        assembly::{AssembledFile, Files},
+        assembly::{AssembledFile, Files, ProjectInfo as _},
         client::{Client, ParsedFile},
         document::{Syntax, unparsed_document},
         overlays::{files_used_by, templates_filled_by},
@@ -385,7 +385,7 @@ impl Inventory {
     fn read_named_files(&mut self, request: &FileRequest) -> Vec<Input> {
         let working_dir = &request.lookup.here;
         let mut inputs = Vec::with_capacity(request.inputs.len());
-        for input in request.inputs.iter().cloned() {
+        for input in request.inputs.iter().filter(|input| !request.lookup.is_skipped(&input.shown)).cloned() {
             if !input.named {
                 inputs.push(input);
                 continue;

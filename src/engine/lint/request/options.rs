@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use foldhash::HashSet;
+
 use crate::{analysis::rows::Requirement, engine::lint::notices::Detail, workspace::rendering::Renderer};
 
 /// The options of a run that only the commands can set. They do not change once the run has started.
@@ -23,6 +25,11 @@ pub(crate) struct RunOptions {
     pub(crate) has_base: bool,
     /// Whether a comparison lists the effective values that differ.
     pub(crate) lists_changes: bool,
+    /// Whether the output is empty unless the change adds a problem. A comparison may then leave out the files that the
+    /// change cannot affect.
+    pub(crate) shows_only_new_problems: bool,
+    /// The names of those files. They are still read if another file depends on them.
+    pub(crate) skipped_files: HashSet<String>,
     pub(crate) detail: Detail,
     /// Whether the output itself says which clients have an assumed release, so that no note needs to.
     pub(crate) names_assumed_release: bool,

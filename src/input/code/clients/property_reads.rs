@@ -10,6 +10,7 @@ use foldhash::HashSet;
 
 use crate::{
     base::rule_id,
+    base::source::Source,
     base::text::simple_name,
     input::assembly::Files,
     input::client::{LayeredClient, OtherReader},
@@ -18,7 +19,7 @@ use crate::{
         module::Module,
     },
     input::config_source::relaxed_name,
-    input::evidence::without_comments,
+    input::evidence::{code_with, without_comments},
     input::layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
     input::spring::documented_name,
     kafka::KeyId,
@@ -128,15 +129,18 @@ impl SpringNames {
                 });
 
                 let sources = readers.filter_map(|entry| files.scan(&entry.path).ok());
-                for source in sources.filter(|source| source.contains_any(&["spring."])) {
-                    let text = without_comments(source.file_name(), source.bytes());
-                    let read = text.match_indices("spring.").flat_map(|(at, _)| names_read_at(&text, at));
-                    names.extend(read.map(|name| relaxed_name(&name)));
-                }
+                names.extend(sources.flat_map(|source| spring_names_in(&source)));
             }
             Self(names)
         })
     }
+}
+
+/// Returns the names under `spring` that a file quotes, in [`relaxed_name`] form.
+pub(in crate::input::code) fn spring_names_in(source: &Source) -> Vec<String> {
+    let Some(text) = code_with(source, &["spring."]) else { return Vec::new() };
+    let read = text.match_indices("spring.").flat_map(|(at, _)| names_read_at(&text, at));
+    read.map(|name| relaxed_name(&name)).collect()
 }
 
 /// Returns the range of the property name around an offset, if it starts a string literal or a placeholder.

@@ -151,6 +151,11 @@ fn pairs() {
 }
 
 #[test]
+fn shortcut() {
+    check_table("shortcut");
+}
+
+#[test]
 fn splits() {
     check_table("splits");
 }

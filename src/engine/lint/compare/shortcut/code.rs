@@ -1,0 +1,87 @@
+//! Finds the files that a change to source code cannot affect.
+
+use std::path::Path;
+
+use foldhash::HashSet;
+
+use super::{change::ChangedContents, policy::Policy, text_search::files_containing};
+use crate::{
+    base::source::{Source, file_name},
+    engine::lint::{compare::weaker_lines::delivery_values, request::file_request::FileRequest},
+    input::{
+        assembly::Files,
+        code::{ChangedSource, files_of_unconnected_modules},
+        evidence::{SearchScope, Subject, search},
+        layout::{is_source_code, is_test_code, source_root},
+        ownership::{includes, may_set_names},
+    },
+    kafka::Role,
+    workspace::build_files::is_build_file,
+};
+
+/// Returns the names of the files of the modules that cannot see a changed file, and of the untouched tests. Fails unless
+/// every changed file is JVM code that only its own and the connected modules read.
+pub(super) fn unaffected_files(
+    changed: &[ChangedContents],
+    policy: &Policy,
+    request: &FileRequest,
+    files: &Files,
+) -> Result<HashSet<String>, &'static str> {
+    let sources: Vec<_> = changed.iter().map(|file| as_local_code(file, files)).collect::<Result<_, _>>()?;
+    let top = &request.lookup.here;
+    let unconnected = files_of_unconnected_modules(top, &sources, includes, files);
+    let mut unaffected: HashSet<_> = unconnected.iter().map(|path| files.name(path)).collect();
+
+    if !policy.may_show_tests {
+        let others = request.inputs.iter().filter(|input| !unaffected.contains(&input.shown));
+        let tests: Vec<_> = others.filter(|input| is_test(&input.path(top), files)).collect();
+
+        // No other client reads a test, and its findings are infos. Only a suppression comment in it can get a warning.
+        let with_comments = files_containing(&["ackward"], tests.clone(), &request.lookup)?;
+        unaffected.extend(tests.iter().map(|input| input.shown.clone()));
+        for name in with_comments {
+            unaffected.remove(name);
+        }
+    }
+    for file in changed {
+        unaffected.remove(&files.name(&file.path));
+    }
+    Ok(unaffected)
+}
+
+fn as_local_code(changed: &ChangedContents, files: &Files) -> Result<ChangedSource, &'static str> {
+    let name = files.name(&changed.path);
+    let [old, now] =
+        [&changed.old, &changed.now].map(|bytes| Some(Source::new(&name, bytes.clone()?).decode_utf16()));
+    let code = ChangedSource::new(&changed.path, old.clone(), now.clone(), files);
+    let code =
+        code.filter(|_| !is_build_file(&name)).ok_or("a changed file is neither a document nor JVM code")?;
+    if code.may_affect_whole_build() {
+        return Err("changed code has other words that every module searches for");
+    }
+
+    let [old, now] = [old, now].map(|source| source.unwrap_or_else(|| Source::new(&name, Vec::new())));
+    let checked_keys = files.project().checked_keys(&changed.path);
+    let [Some(old_uses), Some(uses)] = [&old, &now].map(|source| uses_of_kafka(source, &checked_keys)) else {
+        return Err("changed code may override the settings of other modules");
+    };
+    if old_uses != uses || delivery_values(&old) != delivery_values(&now) {
+        return Err("changed code has other evidence of clients");
+    }
+    Ok(code)
+}
+
+/// Returns the text and the role of each piece of evidence, or `None` if the code may set a variable or a property.
+fn uses_of_kafka(source: &Source, checked_keys: &[&'static str]) -> Option<Vec<(String, Option<Role>)>> {
+    let evidence = search(source, source.name(), SearchScope::BesideCodeReader, checked_keys);
+    if may_set_names(source) || evidence.iter().any(|piece| matches!(piece.subject, Subject::Setting { .. }))
+    {
+        return None;
+    }
+    Some(evidence.iter().map(|piece| (source.text(piece.span).into_owned(), piece.role)).collect())
+}
+
+fn is_test(path: &Path, files: &Files) -> bool {
+    let directory = path.parent().unwrap_or(path);
+    is_source_code(file_name(path)) && is_test_code(path, source_root(directory, files), files)
+}

@@ -1,0 +1,143 @@
+//! Shows that a change adds no problem, from only the files that it can affect.
+//!
+//! The shortcut can only pass a change. It compares the two revisions without the other files, and succeeds if that finds
+//! the same clients in both and nothing to report. In every other case the whole repository is compared, so all output comes
+//! from a whole comparison. The files that are left out stay readable, and a client that needs one still gets it.
+//!
+//! 1. `policy` makes sure that an untouched client causes no message.
+//! 2. `change` accepts only documents and JVM code. Any other file may configure any client.
+//! 3. `documents` keeps the files that name a changed document, and `code` the modules that can see changed code.
+//!
+//! `ACKWARD_LOG=debug` prints the reason for a whole comparison.
+
+mod change;
+#[cfg(feature = "tree-sitter")]
+mod code;
+mod documents;
+mod policy;
+mod text_search;
+
+use std::path::{Path, PathBuf};
+
+use self::change::Change;
+use super::{base_pass::History, review::Comparison};
+use crate::{
+    analysis::rows::ListedClient,
+    base::vfs::FileSystem,
+    engine::lint::{
+        Check, Error, Notices, Progress, RunOptions,
+        load::inventory::file_cache,
+        pass::run::{Pass, Run},
+        request::file_request::FileRequest,
+    },
+};
+
+/// A comparison without the files that a change cannot affect.
+pub(crate) struct Shortcut {
+    pub(crate) request: FileRequest,
+    /// The changed documents, sorted.
+    documents: Vec<PathBuf>,
+}
+
+impl Shortcut {
+    /// Returns the shortcut for a check, or the reason why there is none. `current` has the files of `request`, but does not
+    /// record which are read.
+    pub(crate) fn find(
+        revision: &str,
+        check: &Check,
+        request: &FileRequest,
+        current: &dyn FileSystem,
+    ) -> Result<Self, &'static str> {
+        let Check { scope, brokers, .. } = check;
+        let history = History::open(scope, brokers, request).or(Err("git failed"))?;
+        if !scope.paths.is_empty() || scope.here != history.git.top() || scope.overrides.profiles.is_some() {
+            return Err("the run is for a part of the repository");
+        }
+
+        let change = Change::since(revision, &history, current)?;
+        let policy = policy::inspect(request, &history.work_tree)?;
+        let files = file_cache(request);
+
+        let mut skipped_files = if change.other_files.is_empty() {
+            request.inputs.iter().map(|input| input.shown.clone()).collect()
+        } else {
+            #[cfg(not(feature = "tree-sitter"))]
+            return Err("this build reads no code");
+            #[cfg(feature = "tree-sitter")]
+            code::unaffected_files(&change.other_files, &policy, request, &files)?
+        };
+        for name in documents::possible_readers(&change.documents, request, &files)? {
+            skipped_files.remove(name);
+        }
+        log::debug!("the change cannot affect {} of {} files", skipped_files.len(), request.inputs.len());
+
+        let options = RunOptions { skipped_files, ..request.lookup.options().clone() };
+        let lookup = request.lookup.with_separate_notices().with_options(options);
+        Ok(Self { request: FileRequest { lookup, ..request.clone() }, documents: change.documents })
+    }
+
+    /// Whether a reader has opened or looked for a changed document, which then is configuration.
+    pub(crate) fn has_read_changed_document(&self) -> bool {
+        let is_changed =
+            |path: &Path| self.documents.binary_search_by(|document| (**document).cmp(path)).is_ok();
+        self.request
+            .recordings
+            .iter()
+            .flatten()
+            .any(|recording| !recording.paths_where(is_changed).is_empty())
+    }
+}
+
+/// Whether the result of a shortcut shows that a whole comparison has nothing to report.
+pub(crate) fn is_silent(run: &Run, messages: &HeldMessages<'_>) -> bool {
+    run.details.has_same_clients
+        && run.report.findings.is_empty()
+        && run.details.review.notices.is_empty()
+        && !messages.has_problem
+}
+
+/// Whether each base has the same clients and gaps as the current pass. A client that differs may replace, or account for,
+/// something in a file that was left out.
+pub(crate) fn has_same_clients(comparison: &Comparison, pass: &Pass) -> bool {
+    let is_same = |old: &ListedClient, now: &ListedClient| {
+        (&old.path, old.id(), &old.environments) == (&now.path, now.id(), &now.environments)
+            && (old.settings_hash, old.evidence, old.releases)
+                == (now.settings_hash, now.evidence, now.releases)
+            && old.is_redundant == now.is_redundant
+            && old.has_same_guarantees(now)
+    };
+    comparison.changed.is_empty()
+        && comparison.bases.iter().all(|base| {
+            base.pass.clients.len() == pass.clients.len()
+                && base.pass.clients.iter().zip(&pass.clients).all(|(old, now)| is_same(old, now))
+                && base.pass.gap_kinds() == pass.gap_kinds()
+        })
+}
+
+/// Keeps the messages of a shortcut from the user, because the whole comparison would repeat them.
+pub(crate) struct HeldMessages<'a> {
+    user: &'a mut dyn Notices,
+    has_problem: bool,
+}
+
+impl<'a> HeldMessages<'a> {
+    pub(crate) fn new(user: &'a mut dyn Notices) -> Self {
+        Self { user, has_problem: false }
+    }
+}
+
+impl Notices for HeldMessages<'_> {
+    fn note(&mut self, _: &str) {}
+
+    fn warning(&mut self, _: &str) {
+        self.has_problem = true;
+    }
+
+    fn error(&mut self, _: &Error) {
+        self.has_problem = true;
+    }
+
+    fn progress(&mut self, files: usize) -> Box<dyn Progress> {
+        self.user.progress(files)
+    }
+}

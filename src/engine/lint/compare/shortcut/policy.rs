@@ -1,0 +1,60 @@
+//! Decides whether the policy says anything about the clients that a change does not affect.
+//!
+//! Some mistakes in `ackward.toml` are reported on every commit, but only if a client that they concern is loaded. A
+//! selector that matches nothing needs no check here, because it also matches nothing among fewer files.
+
+use std::{collections::HashSet, sync::Arc};
+
+use crate::{
+    analysis::finding::Severity,
+    engine::lint::{
+        Baselines, NoNotices, compare::gate_notices::disabled_requirement_rules,
+        request::file_request::FileRequest,
+    },
+    workspace::{git::WorkTree, project::MISNAMED_FILE},
+};
+
+pub(super) struct Policy {
+    /// Whether the finding of a test can be more than a hidden info.
+    pub(super) may_show_tests: bool,
+}
+
+/// Fails with the reason if any file of `request` could cause a message without being changed.
+pub(super) fn inspect(request: &FileRequest, work_tree: &WorkTree) -> Result<Policy, &'static str> {
+    const INVALID: &str = "the policy or a baseline is invalid";
+    if work_tree
+        .files_named(MISNAMED_FILE)
+        .chain(work_tree.untracked_files_named(MISNAMED_FILE))
+        .next()
+        .is_some()
+    {
+        return Err("a policy has the wrong name");
+    }
+
+    let lookup = request.lookup.with_separate_notices();
+    let mut may_show_tests = false;
+    let mut seen = HashSet::new();
+    for input in &request.inputs {
+        // One file stands for all that have the same settings.
+        let project = lookup.project_of(input).or(Err(INVALID))?;
+        let overrides =
+            project.has_overrides().then(|| project.matching_overrides(&input.path(&lookup.here)));
+        if !seen.insert((Arc::as_ptr(&project), overrides)) {
+            continue;
+        }
+
+        let applied = lookup.settings_for(input, &mut NoNotices).or(Err(INVALID))?;
+        if !project.notices.is_empty() || !project.baselines().all(|path| Baselines::is_valid(path, &lookup))
+        {
+            return Err(INVALID);
+        }
+        if project.may_warn_of_any_client() {
+            return Err("the policy has a pipeline, declared files or required profiles");
+        }
+        if disabled_requirement_rules(&applied).next().is_some() {
+            return Err("the policy disables the rule of requirements");
+        }
+        may_show_tests |= applied.fail_on == Some(Severity::Info) || !applied.settings.severity.is_empty();
+    }
+    Ok(Policy { may_show_tests })
+}

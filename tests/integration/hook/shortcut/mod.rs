@@ -1,0 +1,180 @@
+//! The quiet hook leaves out the files that a change cannot affect, and still prints what a whole comparison prints.
+//! `commits/shortcut.txt` has the changes that reach further than they seem to.
+
+mod generated;
+
+use super::{CLIENT, DELETED, staged};
+use crate::project::{Project, Run};
+
+const HOOK: &str = "check --staged --diff-base HEAD --quiet";
+const SENDER: &str = "orders/src/main/java/orders/Sender.java";
+const PRICES: &str = "orders/src/main/java/orders/Prices.java";
+const LEVELS: &str = "common/src/main/java/common/Levels.java";
+
+/// Runs a command line, and returns whether it passed the change without a whole comparison.
+fn takes_shortcut(project: &Project, line: &str) -> bool {
+    let arguments: Vec<_> = line.split_whitespace().collect();
+    let log = Run::of(project.command(&arguments).env("ACKWARD_LOG", "debug"), b"").err;
+    log.contains("the change cannot affect") && !log.contains("comparing all files")
+}
+
+/// Asserts that a command line prints the same as with a path, which rules the shortcut out. Returns its run.
+#[track_caller]
+fn assert_equals_whole(project: &Project, line: &str, case: &str) -> Run {
+    let run = project.run_line(line);
+    let whole = project.run_line(&format!("{line} ."));
+    // The command that accepts the change repeats the path.
+    let without_command = |text: &str| -> Vec<String> {
+        text.lines().filter(|line| !line.starts_with("  ackward ")).map(str::to_owned).collect()
+    };
+    assert_eq!(
+        (run.status, without_command(&run.out), &run.err),
+        (whole.status, without_command(&whole.out), &whole.err),
+        "{case}"
+    );
+    run
+}
+
+fn sender(package: &str, acks: &str) -> String {
+    format!(
+        "package {package};\nimport org.apache.kafka.clients.producer.KafkaProducer;\nclass Sender {{\n\
+         Object open() {{\nvar settings = new java.util.Properties();\nsettings.put(\"bootstrap.servers\", \"k:1\");\n\
+         settings.put(\"acks\", {acks});\nreturn new KafkaProducer<>(settings, keys, values);\n}}\n}}\n"
+    )
+}
+
+fn levels(acks: &str) -> String {
+    format!("package common;\npublic class Levels {{ public static final String SAFE = \"{acks}\"; }}\n")
+}
+
+/// Stages a change to a repository with a sender in `orders`, and three modules that are not connected to it.
+fn beside_other_modules(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project {
+    let senders = ["orders", "billing", "mail", "search"]
+        .map(|name| (format!("{name}/src/main/java/{name}/Sender.java"), sender(name, "\"all\"")));
+    let mut files = vec![CLIENT, ("README.md", "# Shop\n"), (PRICES, "package orders;\nclass Prices {}\n")];
+    files.extend(senders.iter().map(|(path, text)| (&**path, &**text)));
+    files.extend(before);
+    staged(&files, after)
+}
+
+/// Returns source code that is too large to be checked.
+fn oversized(package: &str) -> String {
+    sender(package, "\"all\"") + &"// filler\n".repeat(110_000)
+}
+
+#[test]
+fn ordinary_changes_need_no_whole_comparison() {
+    let with_field = sender("orders", "\"all\"").replace("class Sender {", "class Sender {\nint sent;");
+    let changes: [&[(&str, &str)]; 7] = [
+        &[],
+        &[("README.md", "# The shop\nSet acks=1 in tests.\n")],
+        &[("README.md", DELETED), ("logo.png", "image")],
+        &[(PRICES, "package orders;\nclass Prices { int total; }\n"), ("README.md", "# The shop\n")],
+        &[(PRICES, DELETED)],
+        &[("orders/src/main/java/orders/tax/Rates.java", "package orders.tax;\nclass Rates {}\n")],
+        &[(SENDER, &with_field)],
+    ];
+    for change in changes {
+        assert!(takes_shortcut(&beside_other_modules(&[], change), HOOK), "{change:?}");
+    }
+}
+
+#[test]
+fn ordinary_policies_and_unstaged_changes_keep_the_shortcut() {
+    let policy = "client = '3.9.1'\nexclude = ['old']\n[[require]]\nguarantees = ['acks-all']\nservices = ['mail']\n\
+                  [[override]]\npaths = ['search/**']\nclient = '4.0.0'\n";
+    let workflow = "on:\n  push:\n    paths-ignore: [README.md]\n";
+    let before = [("ackward.toml", policy), (".github/workflows/ci.yml", workflow), ("notes.txt", "a\n")];
+    let change = [("README.md", "# The shop\n"), (PRICES, "package orders;\nclass Prices { int total; }\n")];
+
+    for change in [&change[..1], &change] {
+        let project = beside_other_modules(&before, change);
+        project.write("notes.txt", "unstaged\n");
+        project.write("target/producer.properties", "acks=1\n");
+        assert!(takes_shortcut(&project, HOOK), "{change:?}");
+    }
+}
+
+#[test]
+fn a_file_that_cannot_be_read_blocks_only_a_commit_that_can_reach_it() {
+    let status = |path: &str, package: &str, change: (&str, &str)| {
+        beside_other_modules(&[(path, &oversized(package))], &[change]).run_line(HOOK).status
+    };
+    let code = (PRICES, "package orders;\nclass Prices { int total; }\n");
+
+    assert_eq!(status("mail/src/main/java/mail/Large.java", "mail", ("README.md", "# The shop\n")), 0);
+    assert_eq!(status("mail/src/main/java/mail/Large.java", "mail", code), 0);
+    assert_eq!(status("mail/src/main/java/mail/Large.java", "mail", ("start.sh", "echo\n")), 2);
+    assert_eq!(status("orders/src/main/java/orders/Large.java", "orders", code), 2);
+}
+
+#[test]
+fn a_summary_counts_the_clients_of_all_modules() {
+    let project = beside_other_modules(&[], &[("README.md", "# The shop\n")]);
+    let run = project.run_line("check --staged --diff-base HEAD");
+    assert!(run.out.contains("4 producers"), "{}", run.out);
+}
+
+#[test]
+fn a_client_that_changes_is_compared_among_all_others() {
+    let tuned = sender("orders", "\"all\"").replace("return", "settings.put(\"linger.ms\", 5);\nreturn");
+    let project = beside_other_modules(&[], &[(SENDER, &tuned)]);
+    assert!(!takes_shortcut(&project, HOOK));
+    project.run_line(HOOK).assert_status(0);
+}
+
+#[test]
+fn the_files_of_an_untracked_package_are_checked() {
+    let project = beside_other_modules(&[], &[]);
+    project.write("orders/src/main/java/orders/fast/Sender.java", sender("orders.fast", "\"1\""));
+    assert_equals_whole(&project, "check --diff-base HEAD --quiet", "").assert_status(1);
+
+    // Git lists the file that it no longer tracks, but not the new one beside it.
+    let tracked = "orders/src/main/java/orders/fast/Rates.java";
+    project.write(tracked, "package orders.fast;\nclass Rates {}\n");
+    project.git(&["add", tracked]);
+    project.git(&["commit", "-qm", "rates"]);
+    project.git(&["rm", "-q", "--cached", tracked]);
+    assert_equals_whole(&project, "check --diff-base HEAD --quiet", "").assert_status(1);
+}
+
+#[test]
+fn the_files_of_a_new_submodule_are_checked() {
+    let project = beside_other_modules(&[], &[]);
+    project.write("tools/producer.properties", "bootstrap.servers=k:1\nacks=1\n");
+    for command in ["init -q", "add .", "commit -qm first"] {
+        project.git(&["-C", "tools"].into_iter().chain(command.split(' ')).collect::<Vec<_>>());
+    }
+    project.git(&["add", "tools"]);
+    assert_equals_whole(&project, HOOK, "").assert_status(1);
+}
+
+#[test]
+fn a_merge_is_compared_whole() {
+    let project = beside_other_modules(&[], &[]);
+    project.git(&["checkout", "-q", "-b", "notes"]);
+    project.write("README.md", "# The shop\n");
+    project.commit();
+    project.git(&["checkout", "-q", "main"]);
+    project.git(&["merge", "-q", "--no-ff", "--no-commit", "notes"]);
+    assert!(!takes_shortcut(&project, HOOK));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_document_behind_a_link_is_configuration() {
+    let project = beside_other_modules(&[("notes.md", "bootstrap.servers=k:1\nacks=all\n")], &[]);
+    std::os::unix::fs::symlink("notes.md", project.path().join("producer.properties")).unwrap();
+    project.commit();
+    project.write("notes.md", "bootstrap.servers=k:1\nacks=1\n");
+    project.git(&["add", "."]);
+    assert_equals_whole(&project, HOOK, "").assert_status(1);
+}
+
+#[test]
+fn a_run_in_a_subdirectory_sees_a_change_outside_it() {
+    let before = [(SENDER, &*sender("orders", "common.Levels.SAFE")), (LEVELS, &*levels("all"))];
+    let project = beside_other_modules(&before, &[(LEVELS, &levels("1"))]);
+    let arguments: Vec<_> = HOOK.split(' ').collect();
+    Run::of(project.command(&arguments).current_dir(project.path().join("orders")), b"").assert_status(1);
+}
