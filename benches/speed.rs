@@ -144,9 +144,14 @@ fn compare_gates(binaries: &[PathBuf], temporary: &Path) {
     };
     let modules = temporary.join("modules");
     generate_modules(&modules);
-    let hook: [&[&str]; 2] = [&["check"], &["check", "--tracked", "--diff-base", "HEAD"]];
+    let hook: [&[&str]; 2] = [&["check"], &["check", "--tracked", "--diff-base", "HEAD", "--quiet"]];
     write(&modules.join("README.md"), "Changed.\n");
-    compare("hook, unrelated change, against a plain run", hook, &modules);
+    compare("hook, changed document, against a plain run", hook, &modules);
+    write(
+        &modules.join("service-0/src/main/java/app/Item0.java"),
+        "package app;\nrecord Item0(String name) {}\n",
+    );
+    compare("hook, changed class, against a plain run", hook, &modules);
     write(
         &modules.join("service-0/src/main/resources/application-prod.yml"),
         "spring.kafka.producer.acks: 1\n",
