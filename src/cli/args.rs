@@ -79,7 +79,7 @@ impl Cli {
         let matches = match command.try_get_matches_from_mut(&args) {
             Err(error) if error.kind() == ErrorKind::DisplayHelp => {
                 let mut help = Self::top_level_help();
-                if args.iter().any(|arg| arg == "--help") {
+                if args.iter().any(|arg| arg == "--help" || arg == "help") {
                     help = help.mut_subcommand("check", |check| check.defer(with_all_flags_of_check));
                 }
                 help.try_get_matches_from(&args)?

@@ -267,8 +267,10 @@ fn the_top_level_help_is_short_and_check_lists_the_options() {
     let project = Project::repository(&[]);
     let help = project.run_line("--help").out;
     assert!(help.lines().count() <= 50 && help.contains("Examples:"), "{help}");
-    let options = project.run_line("check --help").out;
-    assert!(options.lines().count() <= 100 && options.contains("--write-baseline"), "{options}");
+    for line in ["check --help", "help check"] {
+        let options = project.run_line(line).out;
+        assert!(options.lines().count() <= 100 && options.contains("--write-baseline"), "{options}");
+    }
 }
 
 #[test]
