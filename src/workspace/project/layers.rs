@@ -221,7 +221,7 @@ impl Project {
 
     /// Whether a block can get a warning that only a check of all clients finds: a pipeline, declared files, or a
     /// requirement for some profiles.
-    pub(crate) fn may_warn_of_any_client(&self) -> bool {
+    pub(crate) fn has_blocks_that_need_all_clients(&self) -> bool {
         self.enclosing_layers().any(|(_, layer)| {
             !layer.config.pipelines.is_empty() || !layer.properties.is_empty() || layer.requires_profiles
         })

@@ -761,3 +761,15 @@ fn a_condition_for_the_start_of_several_clients_is_in_the_plural() {
         assert!(unwrapped(&run.out).contains(expected), "{}", run.out);
     }
 }
+
+#[test]
+fn an_invalid_policy_is_reported_although_its_directory_has_no_client() {
+    let project = Project::repository(&[
+        ("app/producer.properties", ACKS_1),
+        ("mail/ackward.toml", "client = 'newest'\n"),
+        ("mail/messages.properties", "greeting=Hello\n"),
+    ]);
+    let run = run_effective(&project, &[]);
+    run.assert_status(2);
+    assert!(run.err.contains("mail/ackward.toml:1"), "{}", run.err);
+}

@@ -60,20 +60,23 @@ impl Reading {
         Ok(Self { tasks, documents: DocumentCache::default(), lookup, failed, all_excluded })
     }
 
-    /// Like [`Self::prepare`] and then [`Self::read`], but finds the settings only of the files that are loaded. That
-    /// saves reading the builds of all other modules.
+    /// Like [`Self::prepare`] and then [`Self::read`], but without finding the release of each unrelated file. That would
+    /// resolve the build of every module.
     #[cfg(feature = "system")]
     pub(crate) fn prepare_and_read(
         scope: &Scope,
         notices: &mut dyn Notices,
     ) -> Result<(Self, Clients), Error> {
-        let FileRequest { lookup, inputs, failed, all_excluded, .. } =
-            FileRequest::new(Arc::new(Disk), scope, notices)?;
-        let loaded = load_clients(lookup.clone(), inputs, notices)?;
+        let request = FileRequest::new(Arc::new(Disk), scope, notices)?;
+        // A mistake in a policy is reported even if none of its files is loaded.
+        for input in request.one_input_for_each_policy()? {
+            request.lookup.settings_for(input, notices)?;
+        }
 
+        let FileRequest { lookup, inputs, failed, all_excluded, .. } = request;
         let mut reading =
             Self { tasks: Vec::new(), documents: DocumentCache::default(), lookup, failed, all_excluded };
-        let clients = reading.report_unread(loaded, notices);
+        let clients = reading.read_inputs(inputs, notices);
         Ok((reading, clients))
     }
 
@@ -88,14 +91,14 @@ impl Reading {
     /// Requested files come first. Unreadable files and exceeded limits are reported.
     pub fn read(&mut self, notices: &mut dyn Notices) -> Vec<(Arc<Task>, Arc<ParsedFile>)> {
         let inputs = self.tasks.drain(..).map(|task| task.input.clone()).collect();
+        self.read_inputs(inputs, notices)
+    }
+
+    fn read_inputs(&mut self, inputs: Vec<Input>, notices: &mut dyn Notices) -> Clients {
         let lookup = self.lookup.with_overlay(self.documents.sources());
         let loaded = load_clients(lookup, inputs, notices).map_err(|error| notices.error(&error));
         self.failed |= loaded.is_err();
-        self.report_unread(loaded.unwrap_or_default(), notices)
-    }
-
-    /// Reports unreadable files and exceeded limits, and returns the files that were loaded.
-    fn report_unread(&mut self, (documents, errors): Loaded, notices: &mut dyn Notices) -> Clients {
+        let (documents, errors) = loaded.unwrap_or_default();
         for (input, error) in errors {
             self.report_read_error(&input, &error, notices);
         }

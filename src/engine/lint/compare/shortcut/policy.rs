@@ -3,8 +3,6 @@
 //! Some mistakes in `ackward.toml` are reported on every commit, but only if a client that they concern is loaded. A
 //! selector that matches nothing needs no check here, because it also matches nothing among fewer files.
 
-use std::{collections::HashSet, sync::Arc};
-
 use crate::{
     analysis::finding::Severity,
     engine::lint::{
@@ -33,22 +31,14 @@ pub(super) fn inspect(request: &FileRequest, work_tree: &WorkTree) -> Result<Pol
 
     let lookup = request.lookup.with_separate_notices();
     let mut may_show_tests = false;
-    let mut seen = HashSet::new();
-    for input in &request.inputs {
-        // One file stands for all that have the same settings.
-        let project = lookup.project_of(input).or(Err(INVALID))?;
-        let overrides =
-            project.has_overrides().then(|| project.matching_overrides(&input.path(&lookup.here)));
-        if !seen.insert((Arc::as_ptr(&project), overrides)) {
-            continue;
-        }
-
+    for input in request.one_input_for_each_policy().or(Err(INVALID))? {
         let applied = lookup.settings_for(input, &mut NoNotices).or(Err(INVALID))?;
+        let project = &applied.project;
         if !project.notices.is_empty() || !project.baselines().all(|path| Baselines::is_valid(path, &lookup))
         {
             return Err(INVALID);
         }
-        if project.may_warn_of_any_client() {
+        if project.has_blocks_that_need_all_clients() {
             return Err("the policy has a pipeline, declared files or required profiles");
         }
         if disabled_requirement_rules(&applied).next().is_some() {
