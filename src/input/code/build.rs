@@ -49,7 +49,7 @@ pub(super) struct IndexedFile {
     pub path: PathBuf,
     /// The file's package, if it is JVM code.
     pub package: Option<String>,
-    /// The hashes of that package and of the names that the file imports.
+    /// The hashes of the file's package and of the names that it imports.
     imports: Box<[u64]>,
     file: OnceLock<Option<SourceFile>>,
 }

@@ -11,12 +11,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use aho_corasick::AhoCorasick;
-
 use super::{
     build::{ModuleListing, ModuleRoots},
     changed_source::ChangedSource,
     languages::front_end,
+    package_names::PackageSearch,
 };
 use crate::{
     base::{sort::sorted_unique, source::Source},
@@ -27,8 +26,8 @@ use crate::{
     },
 };
 
-/// Whether the module in the first directory may run the code of that in the second.
-type Includes = fn(&Path, &Path, &Files) -> bool;
+/// Whether the module in the directory `user` may run the code of the one in `library`.
+type Includes = fn(user: &Path, library: &Path, files: &Files) -> bool;
 
 struct Module<'a> {
     root: PathBuf,
@@ -39,8 +38,15 @@ struct Module<'a> {
     files: &'a Files,
 }
 
-/// The names of a module's files, by package. A package has `None` if the change adds or removes one.
-type Packages = BTreeMap<String, Option<BTreeSet<OsString>>>;
+type Packages = BTreeMap<String, PackageFiles>;
+
+/// The files that one module has in a package.
+enum PackageFiles {
+    /// Their names, which are the same in both revisions.
+    Named(BTreeSet<OsString>),
+    /// The change adds a file to the package, or removes one.
+    Changing,
+}
 
 /// Returns the code, the application files and the build files of the modules below `top` that are not connected to any
 /// of the `changes`. Their other files may deploy or configure a module that is.
@@ -55,43 +61,46 @@ pub(crate) fn files_of_unconnected_modules(
     let mut others: Vec<_> = roots.into_iter().filter_map(|root| Module::at(root, changes, files)).collect();
     let total = others.len();
 
-    let mut reached: Vec<_> = others.extract_if(.., |module| !module.changes.is_empty()).collect();
-    while !reached.is_empty() {
-        // The build files are enough to connect most modules of one product.
+    // Each round starts from the modules that the last one reached.
+    let mut round: Vec<_> = others.extract_if(.., |module| !module.changes.is_empty()).collect();
+    while !round.is_empty() {
         let mut next = 0;
-        while let Some(module) = reached.get(next) {
+        while let Some(module) = round.get(next) {
             let related: Vec<_> =
                 others.extract_if(.., |other| module.is_related_to(other, includes)).collect();
-            reached.extend(related);
+            round.extend(related);
             next += 1;
         }
 
-        // Searching the code would then cost more than leaving out the rest saves.
+        // If fewer than half of the modules are left, searching the code costs more than leaving them out saves.
         if others.len() * 2 < total {
             return Vec::new();
         }
-        let Some(connected) = take_connected_by_code(&reached, &mut others) else { return Vec::new() };
-        reached = connected;
+        let Some(is_connected) = find_connections_in_code(&round, &others) else { return Vec::new() };
+        let mut is_connected = is_connected.into_iter();
+        round = others.extract_if(.., |_| is_connected.next() == Some(true)).collect();
     }
     others.iter().flat_map(Module::own_files).collect()
 }
 
-/// Removes and returns the `others` that share code with a `reached` module. `None` if there are too many packages to search.
-fn take_connected_by_code<'a>(
-    reached: &[Module<'a>],
-    others: &mut Vec<Module<'a>>,
-) -> Option<Vec<Module<'a>>> {
-    let of_reached = PackageSearch::new(reached)?;
-    let of_others = PackageSearch::new(others)?;
+/// Returns, for each of `others`, whether it shares code with a `reached` module. `None` if there are too many packages to
+/// search for.
+fn find_connections_in_code(reached: &[Module<'_>], others: &[Module<'_>]) -> Option<Vec<bool>> {
+    let of_reached = PackageSearch::new(all_packages(reached)).ok()?;
+    let of_others = PackageSearch::new(all_packages(others)).ok()?;
     let used_by_reached: BTreeSet<&str> =
-        reached.iter().flat_map(|module| of_others.used_by(module)).collect();
+        reached.iter().flat_map(|module| module.foreign_packages(&of_others)).collect();
 
-    let is_connected = |other: &mut Module<'a>| {
+    let is_connected = |other: &Module<'_>| {
         other.packages().keys().any(|package| used_by_reached.contains(&**package))
             || reached.iter().any(|module| module.shares_package_with(other))
-            || !of_reached.used_by(other).is_empty()
+            || !other.foreign_packages(&of_reached).is_empty()
     };
-    Some(others.extract_if(.., is_connected).collect())
+    Some(others.iter().map(is_connected).collect())
+}
+
+fn all_packages<'m>(modules: &'m [Module<'_>]) -> BTreeSet<&'m str> {
+    modules.iter().flat_map(|module| module.packages().keys()).map(String::as_str).collect()
 }
 
 impl<'a> Module<'a> {
@@ -115,32 +124,44 @@ impl<'a> Module<'a> {
             || includes(other, own, self.files)
     }
 
-    /// Whether each module may use a file of the other without an import. One that has a file of the same name uses its own.
+    /// Whether the two have different files in one package, which each may use without an import. If all names are the
+    /// same, each module uses its own files.
     fn shares_package_with(&self, other: &Self) -> bool {
-        other.packages().iter().any(|(package, theirs)| {
-            self.packages().get(package).is_some_and(|ours| ours.is_none() || ours != theirs)
+        other.packages().iter().any(|(package, theirs)| match (self.packages().get(package), theirs) {
+            (None, _) => false,
+            (Some(PackageFiles::Named(ours)), PackageFiles::Named(theirs)) => ours != theirs,
+            _ => true,
         })
     }
 
     fn packages(&self) -> &Packages {
         self.packages.get_or_init(|| {
-            let mut packages = Packages::new();
+            let mut names = BTreeMap::<_, BTreeSet<_>>::new();
             for entry in &ModuleListing::for_root(&self.root, self.files).entries {
                 if let (Some(package), Some(name)) = (&entry.package, entry.path.file_name()) {
-                    packages.entry(package.clone()).or_default().get_or_insert_default().insert(name.into());
+                    names.entry(package.clone()).or_default().insert(name.into());
                 }
             }
+            let mut packages: Packages =
+                names.into_iter().map(|(package, names)| (package, PackageFiles::Named(names))).collect();
 
             for change in &self.changes {
                 let [old, now] = [&change.old, &change.now].map(|file| Some(file.as_ref()?.package()));
                 if old != now {
-                    packages.extend(old.into_iter().chain(now).map(|package| (package, None)));
+                    packages
+                        .extend(old.into_iter().chain(now).map(|package| (package, PackageFiles::Changing)));
                 }
             }
             // No other module can refer to the unnamed package.
             packages.remove("");
             packages
         })
+    }
+
+    /// Returns the packages of `search` that the module names and does not have itself.
+    fn foreign_packages<'p>(&self, search: &PackageSearch<'p>) -> BTreeSet<&'p str> {
+        let named = self.texts().into_iter().flat_map(|text| search.find(&text));
+        named.filter(|package| !self.packages().contains_key(*package)).collect()
     }
 
     /// Returns the texts that may name a class: the code of both revisions, and the application files.
@@ -177,29 +198,5 @@ impl<'a> Module<'a> {
 
         let code = listing.entries.iter().map(|entry| entry.path.clone());
         code.chain(self.application_files()).chain(self.files_in(directory, is_module_file)).collect()
-    }
-}
-
-/// A search for the packages of some modules.
-struct PackageSearch {
-    packages: Vec<String>,
-    automaton: AhoCorasick,
-}
-
-impl PackageSearch {
-    fn new(modules: &[Module<'_>]) -> Option<Self> {
-        let packages = sorted_unique(modules.iter().flat_map(|module| module.packages().keys().cloned()));
-        Some(Self { automaton: AhoCorasick::new(&packages).ok()?, packages })
-    }
-
-    /// Returns the packages that a module names and does not have itself.
-    fn used_by(&self, module: &Module<'_>) -> BTreeSet<&str> {
-        let is_foreign = |package: &&str| !module.packages().contains_key(*package);
-        let mut used = BTreeSet::new();
-        for text in module.texts() {
-            let matches = self.automaton.find_overlapping_iter(text.bytes());
-            used.extend(matches.map(|found| &*self.packages[found.pattern()]).filter(is_foreign));
-        }
-        used
     }
 }

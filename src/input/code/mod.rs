@@ -36,6 +36,7 @@ mod languages;
 mod literals;
 mod markers;
 mod module;
+mod package_names;
 #[cfg(feature = "python")]
 mod python;
 mod python_markers;

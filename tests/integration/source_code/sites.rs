@@ -542,3 +542,24 @@ fn an_own_constant_that_holds_a_value_is_not_a_setting() {
         assert_eq!(is_listed_as_unchecked(&report, "A.java", 4), is_listed, "{constant}: {report}");
     }
 }
+
+#[test]
+fn a_client_accounts_for_no_site_of_a_class_that_only_has_the_name_of_its_own() {
+    const PAYMENTS: &str = "payments/src/main/java/payments/AppConfig.java";
+    let settings = "package payments;\n// Settings of the Kafka producer\npublic class AppConfig {\n\
+                    static final String SERVERS = \"bootstrap.servers\";\nprivate String acks = \"1\";\n}\n";
+    let is_listed_beside = |import: &str| {
+        let sender = format!(
+            "package orders;\n{JAVA}\nimport {import};\nclass Sender {{ static final String LEVEL = \"1\"; AppConfig own;\n\
+             Object open() {{ var p = new java.util.Properties();\np.put(\"acks\", LEVEL);\n\
+             return new KafkaProducer<>(p, a, b); }} }}\n"
+        );
+        let project = Project::repository(&[
+            (PAYMENTS, settings),
+            ("orders/src/main/java/orders/Sender.java", &sender),
+        ]);
+        is_listed_as_unchecked(&project.json("check --client 3.9.1"), PAYMENTS, 5)
+    };
+    assert!(is_listed_beside("orders.config.AppConfig"));
+    assert!(!is_listed_beside("payments.AppConfig"));
+}

@@ -12,6 +12,7 @@ use crate::{
             ir::{CompilationUnit, Site},
             keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
             module::Module,
+            package_names::may_name_package,
             site::{CodeClient, KeyForm, Location, Write},
         },
         document::{Gap, GapKind},
@@ -70,6 +71,8 @@ impl Dependents {
                     && let Some(user) = build.file(id, module.files)
                     && user.front_end.dialect.is_jvm == unit.dialect.is_jvm
                     && names.iter().any(|name| user.mentions(name, |_| true))
+                    // Unrelated services often have a class of the same name.
+                    && (!unit.dialect.is_jvm || may_name_package(&user.source, &unit.package))
                 {
                     user_by_root.insert(&other.root, user.source.clone());
                 }
