@@ -13,7 +13,7 @@ use super::{
         diff_base,
         newly_failing::baseline_step,
         review::{Comparison, review},
-        shortcut::{HeldMessages, Shortcut, has_same_clients, is_silent},
+        shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
     },
     edit::suppressions,
     pass::{
@@ -280,7 +280,7 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Run {
         let baseline_step = baseline_step(&self.baselines, &request.lookup, &pass.run);
-        let has_same_clients = has_same_clients(&comparison, &pass);
+        let has_same_clients_and_gaps = has_same_clients_and_gaps(&comparison, &pass);
         let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
 
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
@@ -297,7 +297,7 @@ impl Check {
             release_problem,
             review,
             new_gaps,
-            has_same_clients,
+            has_same_clients_and_gaps,
             baseline_step,
             ..run.details
         };

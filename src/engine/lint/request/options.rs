@@ -28,7 +28,7 @@ pub(crate) struct RunOptions {
     /// Whether the output is empty unless the change adds a problem. A comparison may then leave out the files that the
     /// change cannot affect.
     pub(crate) shows_only_new_problems: bool,
-    /// The names of those files. They are still read if another file depends on them.
+    /// The names of the files that the run leaves out. They are still read if another file depends on them.
     pub(crate) skipped_files: HashSet<String>,
     pub(crate) detail: Detail,
     /// Whether the output itself says which clients have an assumed release, so that no note needs to.

@@ -27,46 +27,55 @@ pub(super) fn unaffected_files(
     request: &FileRequest,
     files: &Files,
 ) -> Result<HashSet<String>, &'static str> {
-    let sources: Vec<_> = changed.iter().map(|file| as_local_code(file, files)).collect::<Result<_, _>>()?;
-    let top = &request.lookup.here;
-    let unconnected = files_of_unconnected_modules(top, &sources, includes, files);
+    let mut sources = Vec::new();
+    for file in changed {
+        sources.push(
+            local_code(file, files)
+                .inspect_err(|_| log::debug!("{} may affect any client", files.name(&file.path)))?,
+        );
+    }
+    let unconnected = files_of_unconnected_modules(&request.lookup.here, &sources, includes, files);
     let mut unaffected: HashSet<_> = unconnected.iter().map(|path| files.name(path)).collect();
 
+    let changed_names: HashSet<_> = changed.iter().map(|file| files.name(&file.path)).collect();
     if !policy.may_show_tests {
-        let others = request.inputs.iter().filter(|input| !unaffected.contains(&input.shown));
-        let tests: Vec<_> = others.filter(|input| is_test(&input.path(top), files)).collect();
+        let connected = request.inputs.iter().filter(|input| !unaffected.contains(&input.shown));
+        let (changed, untouched): (Vec<_>, Vec<_>) =
+            connected.partition(|input| changed_names.contains(&input.shown));
+        let tests: Vec<_> =
+            untouched.into_iter().filter(|input| is_test(&input.path(&request.lookup.here), files)).collect();
 
-        // No other client reads a test, and its findings are infos. Only a suppression comment in it can get a warning.
-        let with_comments = files_containing(&["ackward"], tests.clone(), &request.lookup)?;
-        unaffected.extend(tests.iter().map(|input| input.shown.clone()));
-        for name in with_comments {
-            unaffected.remove(name);
+        // The findings of a test are infos. But a suppression comment in it, or in code that it calls, can get a warning.
+        if files_containing(&["ackward"], [&tests[..], &changed].concat(), &request.lookup)?.is_empty() {
+            unaffected.extend(tests.iter().map(|input| input.shown.clone()));
         }
-    }
-    for file in changed {
-        unaffected.remove(&files.name(&file.path));
     }
     Ok(unaffected)
 }
 
-fn as_local_code(changed: &ChangedContents, files: &Files) -> Result<ChangedSource, &'static str> {
+/// Returns a changed file as source code. Fails with the reason if a module that is not connected to it may see the change.
+fn local_code(changed: &ChangedContents, files: &Files) -> Result<ChangedSource, &'static str> {
     let name = files.name(&changed.path);
-    let [old, now] =
-        [&changed.old, &changed.now].map(|bytes| Some(Source::new(&name, bytes.clone()?).decode_utf16()));
-    let code = ChangedSource::new(&changed.path, old.clone(), now.clone(), files);
-    let code =
-        code.filter(|_| !is_build_file(&name)).ok_or("a changed file is neither a document nor JVM code")?;
-    if code.may_affect_whole_build() {
-        return Err("changed code has other words that every module searches for");
+    if is_build_file(&name) {
+        return Err("a build file changes");
     }
 
-    let [old, now] = [old, now].map(|source| source.unwrap_or_else(|| Source::new(&name, Vec::new())));
+    let [old, now] =
+        [&changed.old, &changed.now].map(|bytes| Some(Source::new(&name, bytes.clone()?).decode_utf16()));
+    let code = ChangedSource::new(&changed.path, old.clone(), now.clone(), files)
+        .ok_or("a changed file is neither a document nor JVM code")?;
+    if code.may_affect_whole_build() {
+        return Err("code changes its use of Kafka's classes, Spring's properties or settings files");
+    }
+
+    let [old_text, text] = [old, now].map(|source| source.unwrap_or_else(|| Source::new(&name, Vec::new())));
     let checked_keys = files.project().checked_keys(&changed.path);
-    let [Some(old_uses), Some(uses)] = [&old, &now].map(|source| uses_of_kafka(source, &checked_keys)) else {
-        return Err("changed code may override the settings of other modules");
+    let [Some(old_uses), Some(uses)] = [&old_text, &text].map(|source| uses_of_kafka(source, &checked_keys))
+    else {
+        return Err("changed code may set variables or properties for other modules");
     };
-    if old_uses != uses || delivery_values(&old) != delivery_values(&now) {
-        return Err("changed code has other evidence of clients");
+    if old_uses != uses || delivery_values(&old_text) != delivery_values(&text) {
+        return Err("code changes a delivery setting, or its use of a Kafka library");
     }
     Ok(code)
 }

@@ -19,6 +19,8 @@ mod text_search;
 
 use std::path::{Path, PathBuf};
 
+use foldhash::HashSet;
+
 use self::change::Change;
 use super::{base_pass::History, review::Comparison};
 use crate::{
@@ -58,7 +60,7 @@ impl Shortcut {
         let policy = policy::inspect(request, &history.work_tree)?;
         let files = file_cache(request);
 
-        let mut skipped_files = if change.other_files.is_empty() {
+        let mut skipped_files: HashSet<String> = if change.other_files.is_empty() {
             request.inputs.iter().map(|input| input.shown.clone()).collect()
         } else {
             #[cfg(not(feature = "tree-sitter"))]
@@ -69,7 +71,7 @@ impl Shortcut {
         for name in documents::possible_readers(&change.documents, request, &files)? {
             skipped_files.remove(name);
         }
-        log::debug!("the change cannot affect {} of {} files", skipped_files.len(), request.inputs.len());
+        log::debug!("the change cannot affect {} files", skipped_files.len());
 
         let options = RunOptions { skipped_files, ..request.lookup.options().clone() };
         let lookup = request.lookup.with_separate_notices().with_options(options);
@@ -90,7 +92,7 @@ impl Shortcut {
 
 /// Whether the result of a shortcut shows that a whole comparison has nothing to report.
 pub(crate) fn is_silent(run: &Run, messages: &HeldMessages<'_>) -> bool {
-    run.details.has_same_clients
+    run.details.has_same_clients_and_gaps
         && run.report.findings.is_empty()
         && run.details.review.notices.is_empty()
         && !messages.has_problem
@@ -98,20 +100,24 @@ pub(crate) fn is_silent(run: &Run, messages: &HeldMessages<'_>) -> bool {
 
 /// Whether each base has the same clients and gaps as the current pass. A client that differs may replace, or account for,
 /// something in a file that was left out.
-pub(crate) fn has_same_clients(comparison: &Comparison, pass: &Pass) -> bool {
-    let is_same = |old: &ListedClient, now: &ListedClient| {
-        (&old.path, old.id(), &old.environments) == (&now.path, now.id(), &now.environments)
-            && (old.settings_hash, old.evidence, old.releases)
-                == (now.settings_hash, now.evidence, now.releases)
-            && old.is_redundant == now.is_redundant
-            && old.has_same_guarantees(now)
-    };
+pub(crate) fn has_same_clients_and_gaps(comparison: &Comparison, pass: &Pass) -> bool {
     comparison.changed.is_empty()
         && comparison.bases.iter().all(|base| {
             base.pass.clients.len() == pass.clients.len()
-                && base.pass.clients.iter().zip(&pass.clients).all(|(old, now)| is_same(old, now))
+                && base.pass.clients.iter().zip(&pass.clients).all(|(old, now)| is_same_client(old, now))
                 && base.pass.gap_kinds() == pass.gap_kinds()
         })
+}
+
+fn is_same_client(old: &ListedClient, now: &ListedClient) -> bool {
+    old.path == now.path
+        && old.id() == now.id()
+        && old.environments == now.environments
+        && old.settings_hash == now.settings_hash
+        && old.evidence == now.evidence
+        && old.releases == now.releases
+        && old.is_redundant == now.is_redundant
+        && old.has_same_guarantees(now)
 }
 
 /// Keeps the messages of a shortcut from the user, because the whole comparison would repeat them.
