@@ -11,6 +11,8 @@ mod requirement;
 mod uncommitted_reads;
 mod values;
 
+#[cfg(feature = "system")]
+pub(crate) use self::listed_guarantee::Answers;
 pub(crate) use self::{
     clients::ListedClient,
     constructions::{borrowed_rows_to_show, merge_branches, rows_to_show},

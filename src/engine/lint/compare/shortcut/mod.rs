@@ -24,14 +24,15 @@ use foldhash::HashSet;
 use self::change::Change;
 use super::{base_pass::History, review::Comparison};
 use crate::{
-    analysis::rows::ListedClient,
-    base::vfs::FileSystem,
+    analysis::rows::{Answers, ListedClient},
+    base::{version::VersionSet, vfs::FileSystem},
     engine::lint::{
         Check, Error, Notices, Progress, RunOptions,
         load::inventory::file_cache,
         pass::run::{Pass, Run},
         request::file_request::FileRequest,
     },
+    input::client::EvidenceLevel,
 };
 
 /// A comparison without the files that a change cannot affect.
@@ -101,23 +102,38 @@ pub(crate) fn is_silent(run: &Run, messages: &HeldMessages<'_>) -> bool {
 /// Whether each base has the same clients and gaps as the current pass. A client that differs may replace, or account for,
 /// something in a file that was left out.
 pub(crate) fn has_same_clients_and_gaps(comparison: &Comparison, pass: &Pass) -> bool {
-    comparison.changed.is_empty()
-        && comparison.bases.iter().all(|base| {
-            base.pass.clients.len() == pass.clients.len()
-                && base.pass.clients.iter().zip(&pass.clients).all(|(old, now)| is_same_client(old, now))
-                && base.pass.gap_kinds() == pass.gap_kinds()
-        })
+    comparison.bases.iter().all(|base| {
+        let [old, now] = [&base.pass, pass].map(|pass| pass.clients.iter().map(ComparedRow::of));
+        old.eq(now) && base.pass.gap_kinds() == pass.gap_kinds()
+    })
 }
 
-fn is_same_client(old: &ListedClient, now: &ListedClient) -> bool {
-    old.path == now.path
-        && old.id() == now.id()
-        && old.environments == now.environments
-        && old.settings_hash == now.settings_hash
-        && old.evidence == now.evidence
-        && old.releases == now.releases
-        && old.is_redundant == now.is_redundant
-        && old.has_same_guarantees(now)
+/// A row without its lines and offsets, which any edit moves.
+#[derive(PartialEq)]
+struct ComparedRow<'a> {
+    path: &'a str,
+    id: String,
+    environments: &'a [String],
+    settings_hash: Option<u64>,
+    evidence: EvidenceLevel,
+    releases: VersionSet,
+    is_redundant: bool,
+    answers: Vec<Answers>,
+}
+
+impl<'a> ComparedRow<'a> {
+    fn of(row: &'a ListedClient) -> Self {
+        Self {
+            path: &row.path,
+            id: row.id(),
+            environments: &row.environments,
+            settings_hash: row.settings_hash,
+            evidence: row.evidence,
+            releases: row.releases,
+            is_redundant: row.is_redundant,
+            answers: row.guarantees.iter().map(|cell| row.answers(cell.guarantee)).collect(),
+        }
+    }
 }
 
 /// Keeps the messages of a shortcut from the user, because the whole comparison would repeat them.
