@@ -116,11 +116,75 @@ fn a_summary_counts_the_clients_of_all_modules() {
 }
 
 #[test]
-fn a_client_that_changes_is_compared_among_all_others() {
-    let tuned = sender("orders", "\"all\"").replace("return", "settings.put(\"linger.ms\", 5);\nreturn");
-    let project = beside_other_modules(&[], &[(SENDER, &tuned)]);
-    assert!(!takes_shortcut(&project, HOOK));
-    project.run_line(HOOK).assert_status(0);
+fn a_connected_module_is_checked_even_if_no_code_names_it() {
+    let pom = |name: &str, library: &str| {
+        let id = |name| format!("<groupId>shop</groupId><artifactId>{name}</artifactId><version>1</version>");
+        format!(
+            "<project>{}<dependencies><dependency>{}</dependency></dependencies></project>",
+            id(name),
+            id(library)
+        )
+    };
+    // The file that cannot be read shows whether its module is checked.
+    let is_checked = |module: &str, changed: &str, libraries: [&str; 2]| {
+        let large = format!("{module}/src/main/java/large/Large.java");
+        let changed = format!("{changed}/src/main/java/changed/Part.java");
+        let before = [
+            (&*large, &*oversized("large")),
+            (&*changed, "package changed;\n"),
+            ("one/pom.xml", &*pom("one", libraries[0])),
+            ("two/pom.xml", &*pom("two", libraries[1])),
+        ];
+        beside_other_modules(&before, &[(&changed, "package changed;\nclass Part {}\n")])
+            .run_line(HOOK)
+            .status
+            == 2
+    };
+
+    assert!(!is_checked("one", "two", ["other", "other"]));
+    assert!(is_checked("one", "two", ["two", "other"]));
+    assert!(is_checked("one", "two", ["other", "one"]));
+    assert!(is_checked("one", "one/inner", ["other", "other"]));
+    assert!(is_checked("one/inner", "one", ["other", "other"]));
+}
+
+/// Each of these passes the smaller comparison or gets its output from it, but might not beside the other modules.
+#[test]
+fn a_change_that_other_modules_may_notice_is_compared_whole() {
+    let prices = |members: &str| format!("package orders;\nclass Prices {{\n{members}\n}}\n");
+    let with_kafka = |members: &str| prices(&format!("// Kafka\n{members}"));
+    let with_import =
+        |name: &str| format!("package orders;\nimport org.apache.kafka.{name};\nclass Prices {{}}\n");
+    let variable = "void run() { environment.put(\"SPRING_KAFKA_PRODUCER_ACKS\", \"all\"); }";
+    let marked = |members: &str| with_kafka(&format!("String key = \"bootstrap.servers\";\n{members}"));
+    let client = sender("orders", "\"all\"");
+    let env_file = "SPRING_KAFKA_BOOTSTRAP_SERVERS=k:1\n";
+
+    let changes = [
+        (SENDER, client.clone(), client.replace("return", "settings.put(\"linger.ms\", 5);\nreturn")),
+        (SENDER, client.clone(), client.replace("return", "// ackward: ignore[no-such-rule] old\nreturn")),
+        (PRICES, prices(""), with_kafka("")),
+        (PRICES, with_kafka(""), marked("")),
+        (PRICES, marked(""), marked("void add(Settings all) { all.put(\"bootstrap.servers\", key); }")),
+        (PRICES, with_kafka(""), with_kafka("String file = \"producer.properties\";")),
+        (PRICES, with_import("common.Node"), with_import("clients.producer.Producer")),
+        (PRICES, prices(variable), prices(&format!("int total;\n{variable}"))),
+        ("notes.md", env_file.into(), format!("{env_file}SIZE=1\n")),
+    ];
+    let compose = ("compose.yml", "services:\n  tool:\n    image: shop/tool\n    env_file: notes.md\n");
+    for (path, before, after) in changes {
+        let project =
+            beside_other_modules(&[(path, &before), compose, ("notes.md", env_file)], &[(path, &after)]);
+        assert!(!takes_shortcut(&project, HOOK), "{after}");
+    }
+}
+
+#[test]
+fn a_run_that_edits_files_or_names_paths_compares_all_of_them() {
+    let project = beside_other_modules(&[], &[("README.md", "# The shop\n")]);
+    let takes_it_with =
+        |flags| takes_shortcut(&project, &format!("check --tracked --diff-base HEAD --quiet {flags}"));
+    assert_eq!(["", "--diff", "--fix", "."].map(takes_it_with), [true, false, false, false]);
 }
 
 #[test]
@@ -169,6 +233,19 @@ fn a_document_behind_a_link_is_configuration() {
     project.write("notes.md", "bootstrap.servers=k:1\nacks=1\n");
     project.git(&["add", "."]);
     assert_equals_whole(&project, HOOK, "").assert_status(1);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_link_that_gets_another_target_is_compared_whole() {
+    let project = beside_other_modules(&[("a.md", "a\n"), ("b.md", "b\n")], &[]);
+    let link = project.path().join("notes.md");
+    std::os::unix::fs::symlink("a.md", &link).unwrap();
+    project.commit();
+    std::fs::remove_file(&link).unwrap();
+    std::os::unix::fs::symlink("b.md", &link).unwrap();
+    project.git(&["add", "."]);
+    assert!(!takes_shortcut(&project, HOOK));
 }
 
 #[test]
