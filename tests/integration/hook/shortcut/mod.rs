@@ -190,7 +190,7 @@ fn a_run_that_edits_files_or_names_paths_compares_all_of_them() {
 #[test]
 fn the_files_of_an_untracked_package_are_checked() {
     let project = beside_other_modules(&[], &[]);
-    project.write("orders/src/main/java/orders/fast/Sender.java", sender("orders.fast", "\"1\""));
+    project.write("orders/src/main/java/orders/fast/Sender.java", sender("orders.fast", "\"al\""));
     assert_equals_whole(&project, "check --diff-base HEAD --quiet", "").assert_status(1);
 
     // Git lists the file that it no longer tracks, but not the new one beside it.
@@ -205,7 +205,7 @@ fn the_files_of_an_untracked_package_are_checked() {
 #[test]
 fn the_files_of_a_new_submodule_are_checked() {
     let project = beside_other_modules(&[], &[]);
-    project.write("tools/producer.properties", "bootstrap.servers=k:1\nacks=1\n");
+    project.write("tools/producer.properties", "bootstrap.servers=k:1\nacks=al\n");
     for command in ["init -q", "add .", "commit -qm first"] {
         project.git(&["-C", "tools"].into_iter().chain(command.split(' ')).collect::<Vec<_>>());
     }
@@ -250,8 +250,13 @@ fn a_link_that_gets_another_target_is_compared_whole() {
 
 #[test]
 fn a_run_in_a_subdirectory_sees_a_change_outside_it() {
-    let before = [(SENDER, &*sender("orders", "common.Levels.SAFE")), (LEVELS, &*levels("all"))];
+    let client = sender("orders", "relay.Defaults.SAFE");
+    let relay =
+        "package relay;\npublic class Defaults { public static final String SAFE = common.Levels.SAFE; }\n";
+    let before =
+        [(SENDER, &*client), ("relay/src/main/java/relay/Defaults.java", relay), (LEVELS, &*levels("all"))];
     let project = beside_other_modules(&before, &[(LEVELS, &levels("1"))]);
+
     let arguments: Vec<_> = HOOK.split(' ').collect();
     Run::of(project.command(&arguments).current_dir(project.path().join("orders")), b"").assert_status(1);
 }
