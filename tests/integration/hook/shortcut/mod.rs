@@ -109,6 +109,18 @@ fn a_file_that_cannot_be_read_blocks_only_a_commit_that_can_reach_it() {
 }
 
 #[test]
+fn untouched_tests_are_left_out_unless_one_may_have_a_suppression_comment() {
+    // A test that is checked gets a new info, which takes the whole comparison.
+    let takes_it_with = |comment: &str| {
+        let test = format!("// {comment}\n{}", sender("common", "Levels.SAFE"));
+        let before = [("common/src/test/java/common/Sender.java", &*test), (LEVELS, &*levels("all"))];
+        takes_shortcut(&beside_other_modules(&before, &[(LEVELS, &levels("1"))]), HOOK)
+    };
+    assert!(takes_it_with("for backward compatibility"));
+    assert!(!takes_it_with("checked by ackward"));
+}
+
+#[test]
 fn a_summary_counts_the_clients_of_all_modules() {
     let project = beside_other_modules(&[], &[("README.md", "# The shop\n")]);
     let run = project.run_line("check --staged --diff-base HEAD");

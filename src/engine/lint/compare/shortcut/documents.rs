@@ -2,7 +2,9 @@
 
 use std::path::PathBuf;
 
-use super::text_search::files_containing;
+use aho_corasick::AhoCorasick;
+
+use super::text_search::matching_files;
 use crate::{
     base::source::file_name,
     engine::lint::request::file_request::FileRequest,
@@ -32,7 +34,8 @@ pub(super) fn possible_readers<'a>(
         }
     }
 
-    let names: Vec<_> = documents.iter().map(|path| file_name(path)).collect();
+    let names = AhoCorasick::new(documents.iter().map(|path| file_name(path)))
+        .or(Err("too many documents change"))?;
     let candidates = request.inputs.iter().filter(|input| !is_source_code(file_name(input.shown.as_ref())));
-    files_containing(&names, candidates.collect(), &request.lookup)
+    Ok(matching_files(candidates.collect(), &request.lookup, |text| names.is_match(text)))
 }

@@ -1,6 +1,4 @@
-//! Searches requested files for words, to decide whether the shortcut may leave them out.
-
-use aho_corasick::AhoCorasick;
+//! Searches requested files, to decide whether the shortcut may leave them out.
 
 use crate::{
     base::source::decode,
@@ -10,16 +8,15 @@ use crate::{
     },
 };
 
-/// Returns the names of the `inputs` that contain one of `words`.
-pub(super) fn files_containing<'a>(
-    words: &[&str],
+/// Returns the names of the `inputs` whose text `matches`.
+pub(super) fn matching_files<'a>(
     inputs: Vec<&'a Input>,
     lookup: &Lookup,
-) -> Result<Vec<&'a str>, &'static str> {
-    let words = AhoCorasick::new(words).or(Err("there are too many names to search for"))?;
+    matches: impl Fn(&str) -> bool + Sync,
+) -> Vec<&'a str> {
     let matching = parallel::map(inputs, |input| {
         let bytes = lookup.file_system.read(&input.path(&lookup.here)).ok()?;
-        words.is_match(decode(&bytes).as_bytes()).then_some(&*input.shown)
+        matches(&decode(&bytes)).then_some(&*input.shown)
     });
-    Ok(matching.into_iter().flatten().collect())
+    matching.into_iter().flatten().collect()
 }
