@@ -118,6 +118,7 @@ fn untouched_tests_are_left_out_unless_one_may_have_a_suppression_comment() {
     };
     assert!(takes_it_with("for backward compatibility"));
     assert!(!takes_it_with("checked by ackward"));
+    assert!(!takes_it_with("checked by Ackward"));
 }
 
 #[test]

@@ -53,9 +53,10 @@ pub(super) fn unaffected_files(
     Ok(unaffected)
 }
 
-/// Whether a text has the word that starts a suppression comment. Almost every large repository has `backward`.
+/// Whether a text has the word that starts a suppression comment, in any case. Almost every large repository has `backward`.
 fn names_ackward(text: &str) -> bool {
-    memchr::memmem::find_iter(text.as_bytes(), "ackward").any(|at| !text[..at].ends_with(['b', 'B']))
+    let text = text.to_ascii_lowercase();
+    memchr::memmem::find_iter(text.as_bytes(), "ackward").any(|at| !text[..at].ends_with('b'))
 }
 
 /// Returns a changed file as source code. Fails with the reason if a module that is not connected to it may see the change.
