@@ -6,6 +6,7 @@ use foldhash::HashSet;
 
 use super::{change::ChangedContents, policy::Policy, text_search::matching_files};
 use crate::{
+    analysis::suppress::may_have_comment,
     base::source::{Source, file_name},
     engine::lint::{compare::weaker_lines::delivery_values, request::file_request::FileRequest},
     input::{
@@ -46,17 +47,11 @@ pub(super) fn unaffected_files(
             untouched.into_iter().filter(|input| is_test(&input.path(&request.lookup.here), files)).collect();
 
         // The findings of a test are infos. But a suppression comment in it, or in code that it calls, can get a warning.
-        if matching_files([&tests[..], &changed].concat(), &request.lookup, names_ackward).is_empty() {
+        if matching_files([&tests[..], &changed].concat(), &request.lookup, may_have_comment).is_empty() {
             unaffected.extend(tests.iter().map(|input| input.shown.clone()));
         }
     }
     Ok(unaffected)
-}
-
-/// Whether a text has the word that starts a suppression comment, in any case. Almost every large repository has `backward`.
-fn names_ackward(text: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    memchr::memmem::find_iter(text.as_bytes(), "ackward").any(|at| !text[..at].ends_with('b'))
 }
 
 /// Returns a changed file as source code. Fails with the reason if a module that is not connected to it may see the change.
