@@ -65,8 +65,10 @@ impl Check {
         file_system: &dyn FileSystem,
         notices: &mut dyn Notices,
     ) -> Option<Run> {
-        let revision =
-            self.diff_base.as_ref().filter(|_| request.lookup.options().shows_only_new_problems)?;
+        if !request.lookup.options().shows_only_new_problems {
+            return None;
+        }
+        let revision = self.diff_base.as_ref()?;
         let shortcut = Shortcut::find(revision, self, request, file_system)
             .inspect_err(|reason| log::debug!("comparing all files, because {reason}"))
             .ok()?;

@@ -366,7 +366,8 @@ impl Files {
     /// Returns a directory and its parents, up to the root of the repository.
     pub(crate) fn ancestors<'p>(&self, directory: &'p Path) -> impl Iterator<Item = &'p Path> {
         std::iter::successors(Some(directory), |directory| {
-            directory.parent().filter(|_| !self.is_repository(directory))
+            let parent = directory.parent()?;
+            if self.is_repository(directory) { None } else { Some(parent) }
         })
     }
 

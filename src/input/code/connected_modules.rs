@@ -106,7 +106,7 @@ fn all_packages<'m>(modules: &'m [Module<'_>]) -> BTreeSet<&'m str> {
 impl<'a> Module<'a> {
     /// Returns `None` for a directory without JVM code.
     fn at(root: PathBuf, changes: &'a [ChangedSource], files: &'a Files) -> Option<Self> {
-        let directory = root.parent().filter(|_| is_source_tree(&root, files)).map(Path::to_owned);
+        let directory = if is_source_tree(&root, files) { root.parent().map(Path::to_owned) } else { None };
         let is_jvm = |name: &str| front_end(name).is_some_and(|front_end| front_end.dialect.is_jvm);
         if directory.is_none() && !files.list(&root).iter().any(|entry| is_jvm(entry.name())) {
             return None;
@@ -189,12 +189,15 @@ impl<'a> Module<'a> {
 
     /// Returns the files that only concern this module and those that are connected to it.
     fn own_files(&self) -> Vec<PathBuf> {
+        let Some(directory) = &self.directory else { return Vec::new() };
         let listing = ModuleListing::for_root(&self.root, self.files);
         // A module without code may package any other module of its build.
         let main = self.root.join("main");
         let has_code =
             listing.entries.iter().any(|entry| entry.package.is_some() && entry.path.starts_with(&main));
-        let Some(directory) = self.directory.as_ref().filter(|_| has_code) else { return Vec::new() };
+        if !has_code {
+            return Vec::new();
+        }
 
         let code = listing.entries.iter().map(|entry| entry.path.clone());
         code.chain(self.application_files()).chain(self.files_in(directory, is_module_file)).collect()
