@@ -81,13 +81,20 @@ impl Check {
     }
 
     fn run_shortcut(&self, shortcut: &Shortcut, messages: &mut HeldMessages<'_>) -> Option<Run> {
-        let (pass, context) = self.first_pass(&shortcut.request, messages).ok()?;
+        let (mut pass, context) = self.first_pass(&shortcut.request, messages).ok()?;
         // The comparison looks at each changed path, so this must come before it.
         if shortcut.has_read_changed_document() {
             return None;
         }
 
-        let run = self.run_later_steps(pass, &context, shortcut.request.clone(), messages).ok()?;
+        // A run that takes the shortcut edits nothing.
+        let request = &shortcut.request;
+        let comparison = self.drop_known_findings(&mut pass, request, &context, messages).ok()?;
+        if !has_same_clients_and_gaps(&comparison, &pass) {
+            return None;
+        }
+
+        let run = self.build_result(pass, comparison, request, messages);
         is_silent(&run, messages).then_some(run)
     }
 
@@ -108,34 +115,36 @@ impl Check {
     }
 
     /// Turns the requested files into the result of the run.
-    fn run_all_steps(&self, request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
-        let (pass, context) = self.first_pass(&request, notices)?;
-        self.run_later_steps(pass, &context, request, notices)
-    }
+    fn run_all_steps(&self, mut request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
+        let (mut pass, context) = self.first_pass(&request, notices)?;
 
-    /// Edits the files and compares the result, once the files are loaded and the rules have run.
-    fn run_later_steps(
-        &self,
-        mut pass: Pass,
-        context: &Context,
-        mut request: FileRequest,
-        notices: &mut dyn Notices,
-    ) -> Result<Run, Error> {
         // Edit the files. A step that writes them returns a new pass, which describes the edited files.
         if let Some(revision) = &self.diff_base
             && self.mending.which.is_some()
         {
             diff_base::prepare_fixes(revision, &self.scope, &self.brokers, &request, &mut pass)?;
         }
-        pass = self.fix(pass, &mut request, context, notices)?;
-        pass = self.add_suppression_comments(pass, &mut request, context, notices)?;
+        pass = self.fix(pass, &mut request, &context, notices)?;
+        pass = self.add_suppression_comments(pass, &mut request, &context, notices)?;
 
-        // These come after the edits, so that they appear once and describe the final files.
-        pass.emit_final_notices(&request, notices);
-
-        let comparison = self.compare_with_base(&mut pass, &request, context, notices)?;
-        pass.apply_baselines(&self.baselines, self.coverage(), comparison.base_lookup(), &request, notices)?;
+        let comparison = self.drop_known_findings(&mut pass, &request, &context, notices)?;
         Ok(self.build_result(pass, comparison, &request, notices))
+    }
+
+    /// Applies the base revision and the baselines to the last pass of a run.
+    fn drop_known_findings(
+        &self,
+        pass: &mut Pass,
+        request: &FileRequest,
+        context: &Context,
+        notices: &mut dyn Notices,
+    ) -> Result<Comparison, Error> {
+        // These come after the edits, so that they appear once and describe the final files.
+        pass.emit_final_notices(request, notices);
+
+        let comparison = self.compare_with_base(pass, request, context, notices)?;
+        pass.apply_baselines(&self.baselines, self.coverage(), comparison.base_lookup(), request, notices)?;
+        Ok(comparison)
     }
 
     /// Finds the files to check, on the disk or among those that git tracks. Also returns the file system that has them.
@@ -282,7 +291,6 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Run {
         let baseline_step = baseline_step(&self.baselines, &request.lookup, &pass.run);
-        let has_same_clients_and_gaps = has_same_clients_and_gaps(&comparison, &pass);
         let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
 
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
@@ -299,7 +307,6 @@ impl Check {
             release_problem,
             review,
             new_gaps,
-            has_same_clients_and_gaps,
             baseline_step,
             ..run.details
         };

@@ -30,8 +30,6 @@ pub(crate) struct RunDetails {
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,
-    /// Whether the base revision has the same clients and gaps.
-    pub(crate) has_same_clients_and_gaps: bool,
     /// How a baseline accepts the findings that block a change, if that is their way out.
     pub(crate) baseline_step: Option<BaselineStep>,
 }

@@ -91,12 +91,9 @@ impl Shortcut {
     }
 }
 
-/// Whether the result of a shortcut shows that a whole comparison has nothing to report.
+/// Whether a shortcut found nothing to report.
 pub(crate) fn is_silent(run: &Run, messages: &HeldMessages<'_>) -> bool {
-    run.details.has_same_clients_and_gaps
-        && run.report.findings.is_empty()
-        && run.details.review.notices.is_empty()
-        && !messages.has_problem
+    run.report.findings.is_empty() && run.details.review.notices.is_empty() && !messages.has_problem
 }
 
 /// Whether each base has the same clients and gaps as the current pass. A client that differs may replace, or account for,
