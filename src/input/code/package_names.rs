@@ -32,7 +32,3 @@ impl<'a> PackageSearch<'a> {
         names.find_overlapping_iter(&text).map(|found| self.packages[found.pattern()]).collect()
     }
 }
-
-pub(super) fn may_name_package(source: &Source, package: &str) -> bool {
-    PackageSearch::new([package]).is_ok_and(|search| !search.find(source).is_empty())
-}

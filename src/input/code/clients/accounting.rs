@@ -12,7 +12,7 @@ use crate::{
             ir::{CompilationUnit, Site},
             keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
             module::Module,
-            package_names::may_name_package,
+            package_names::PackageSearch,
             site::{CodeClient, KeyForm, Location, Write},
         },
         document::{Gap, GapKind},
@@ -63,6 +63,7 @@ impl Dependents {
             };
 
             let names: Vec<&str> = unit.declared_names().collect();
+            let Ok(package) = PackageSearch::new([&*unit.package]) else { continue };
             let build = module.build();
             for id in module.importers(&file.path, &unit.package, &names) {
                 let other = build.module(id);
@@ -72,7 +73,7 @@ impl Dependents {
                     && user.front_end.dialect.is_jvm == unit.dialect.is_jvm
                     && names.iter().any(|name| user.mentions(name, |_| true))
                     // Unrelated services often have a class of the same name.
-                    && (!unit.dialect.is_jvm || may_name_package(&user.source, &unit.package))
+                    && (!unit.dialect.is_jvm || !package.find(&user.source).is_empty())
                 {
                     user_by_root.insert(&other.root, user.source.clone());
                 }
