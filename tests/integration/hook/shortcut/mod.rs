@@ -122,6 +122,21 @@ fn untouched_tests_are_left_out_unless_one_may_have_a_suppression_comment() {
 }
 
 #[test]
+fn a_notice_comes_from_the_whole_comparison_although_no_client_changes() {
+    let before = [
+        ("ackward.toml", "client = '3.9.1'\nexclude = ['**/generated/**']\n"),
+        (SENDER, &*sender("orders", "common.Levels.SAFE")),
+        (LEVELS, &*levels("all")),
+    ];
+    let moved = [(LEVELS, DELETED), ("common/src/main/java/common/generated/Levels.java", &*levels("all"))];
+
+    let project = beside_other_modules(&before, &moved);
+    let run = project.run_line(HOOK);
+    assert!(run.err.contains("gate weakened"), "{}", run.err);
+    assert!(!takes_shortcut(&project, HOOK));
+}
+
+#[test]
 fn a_summary_counts_the_clients_of_all_modules() {
     let project = beside_other_modules(&[], &[("README.md", "# The shop\n")]);
     let run = project.run_line("check --staged --diff-base HEAD");
