@@ -137,6 +137,7 @@ pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
     if !finding.inner.is_empty() {
         parts.push(format!("for {}", framework_clients::describe_clients(&finding.inner)));
     } else if !mentions_role
+        && !finding.roles.is_empty()
         && finding.roles != [Role::Shared]
         && other_clients().any(|client| key.is_none_or(|key| key.is_known_to(client)))
     {
