@@ -22,7 +22,7 @@ use crate::{
     input::{
         assembly::Files,
         config_source::is_application_file,
-        layout::{is_module_file, is_source_tree, subdirectories},
+        layout::{has_main_code, is_module_file, is_source_tree, subdirectories},
     },
 };
 
@@ -152,7 +152,7 @@ impl<'a> Module<'a> {
                         .extend(old.into_iter().chain(now).map(|package| (package, PackageFiles::Changing)));
                 }
             }
-            // No other module can refer to the unnamed package.
+            // The evaluator does not follow the unnamed package into another module.
             packages.remove("");
             packages
         })
@@ -190,15 +190,12 @@ impl<'a> Module<'a> {
     /// Returns the files that only concern this module and those that are connected to it.
     fn own_files(&self) -> Vec<PathBuf> {
         let Some(directory) = &self.directory else { return Vec::new() };
-        let listing = ModuleListing::for_root(&self.root, self.files);
         // A module without code may package any other module of its build.
-        let main = self.root.join("main");
-        let has_code =
-            listing.entries.iter().any(|entry| entry.package.is_some() && entry.path.starts_with(&main));
-        if !has_code {
+        if !has_main_code(directory, self.files) {
             return Vec::new();
         }
 
+        let listing = ModuleListing::for_root(&self.root, self.files);
         let code = listing.entries.iter().map(|entry| entry.path.clone());
         code.chain(self.application_files()).chain(self.files_in(directory, is_module_file)).collect()
     }

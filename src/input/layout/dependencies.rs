@@ -200,16 +200,20 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
 /// Returns the other modules whose code may read the settings of `module`: its dependencies or, if it only packages the
 /// application and has no code, its whole build.
 pub(crate) fn modules_sharing_settings(module: &Path, files: &Files) -> Vec<PathBuf> {
-    let has_sources =
-        |language: &str| files.file_system().is_directory(&module.join("src/main").join(language));
     match build_root(module, files) {
         None => Vec::new(),
-        Some(_) if ["java", "kotlin", "scala"].into_iter().any(has_sources) => {
-            Dependencies::transitive(module, files).modules.clone()
-        }
+        Some(_) if has_main_code(module, files) => Dependencies::transitive(module, files).modules.clone(),
         Some(root) if root == module => Vec::new(),
         Some(root) => vec![root.to_owned()],
     }
+}
+
+/// Whether a module has one of the usual directories of JVM code.
+pub(crate) fn has_main_code(module: &Path, files: &Files) -> bool {
+    let main = module.join(MAIN_SOURCES);
+    ["java", "kotlin", "scala"]
+        .into_iter()
+        .any(|language| files.file_system().is_directory(&main.join(language)))
 }
 
 /// Whether a JVM module may run without the modules that include it: it is packaged, published or has a main function.

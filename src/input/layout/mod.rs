@@ -43,9 +43,9 @@ pub(crate) use artifact::{artifact_name, go_module_path};
 pub(crate) use bases::possible_bases;
 pub(crate) use build_files::{BuildFiles, parse_gradle_properties};
 pub(crate) use catalog::Catalog;
-#[cfg(feature = "tree-sitter")]
-pub(crate) use dependencies::runtime_modules;
 pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself, modules_sharing_settings};
+#[cfg(feature = "tree-sitter")]
+pub(crate) use dependencies::{has_main_code, runtime_modules};
 pub(crate) use dependency::{Dependency, is_well_known_group};
 pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, has_format_extension, is_candidate, is_form,
