@@ -214,9 +214,14 @@ impl Project {
             || self.inherits_requirements()
     }
 
-    /// Returns the `[[override]]` blocks that match `file` in each configuration file that may apply to it.
-    pub(crate) fn matching_overrides(&self, file: &Path) -> Vec<Vec<usize>> {
-        self.enclosing_layers().map(|(_, layer)| layer.overrides_for(file, &self.here)).collect()
+    /// Returns the indexes of the overrides and the pipelines for `file`, in each configuration file that may apply to it.
+    pub(crate) fn matching_blocks(&self, file: &Path) -> Vec<[Vec<usize>; 2]> {
+        let mut blocks = Vec::new();
+        for (_, layer) in self.enclosing_layers() {
+            let pipelines = layer.pipeline_index.get(file).cloned().unwrap_or_default();
+            blocks.push([layer.overrides_for(file, &self.here), pipelines]);
+        }
+        blocks
     }
 
     /// Whether a block can get a warning that only a check of all clients finds: a pipeline, declared files, or a

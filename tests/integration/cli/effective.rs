@@ -773,3 +773,17 @@ fn an_invalid_policy_is_reported_although_its_directory_has_no_client() {
     run.assert_status(2);
     assert!(run.err.contains("mail/ackward.toml:1"), "{}", run.err);
 }
+
+#[test]
+fn an_invalid_pipeline_is_reported_although_its_files_have_no_settings() {
+    let policy = "[[pipeline]]\nname = 'mail'\nproducer = 'out.properties'\nconsumer = 'in.properties'\nclient = 'newest'\n";
+    let project = Project::repository(&[
+        ("ackward.toml", policy),
+        ("app/producer.properties", ACKS_1),
+        ("in.properties", "greeting=Hello\n"),
+        ("out.properties", "greeting=Hello\n"),
+    ]);
+    let run = run_effective(&project, &[]);
+    run.assert_status(2);
+    assert!(run.err.contains("ackward.toml:1"), "{}", run.err);
+}

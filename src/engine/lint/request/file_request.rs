@@ -172,16 +172,16 @@ impl FileRequest {
         Ok(())
     }
 
-    /// Returns the first file of each project, and of each combination of its overrides.
+    /// Returns the first file of each project, and of each combination of its overrides and pipelines.
     #[cfg(feature = "system")]
     pub(crate) fn one_input_for_each_policy(&self) -> Result<Vec<&Input>, Error> {
         let mut seen = HashSet::new();
         let mut inputs = Vec::new();
         for input in &self.inputs {
             let project = self.lookup.project_of(input)?;
-            let overrides =
-                project.has_overrides().then(|| project.matching_overrides(&input.path(&self.lookup.here)));
-            if seen.insert((Arc::as_ptr(&project), overrides)) {
+            let blocks =
+                project.has_overrides().then(|| project.matching_blocks(&input.path(&self.lookup.here)));
+            if seen.insert((Arc::as_ptr(&project), blocks)) {
                 inputs.push(input);
             }
         }
