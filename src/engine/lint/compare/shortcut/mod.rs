@@ -58,6 +58,7 @@ impl Shortcut {
         }
 
         let change = Change::since(revision, &history, current)?;
+        #[cfg_attr(not(feature = "tree-sitter"), expect(unused_variables, reason = "only code has tests"))]
         let policy = policy::inspect(request, &history.work_tree)?;
         let files = file_cache(request);
 

@@ -12,6 +12,7 @@ use crate::{
     workspace::{git::WorkTree, project::MISNAMED_FILE},
 };
 
+#[cfg_attr(not(feature = "tree-sitter"), expect(dead_code, reason = "only code has tests"))]
 pub(super) struct Policy {
     /// Whether the finding of a test can be more than a hidden info.
     pub(super) may_show_tests: bool,
