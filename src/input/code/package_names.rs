@@ -15,7 +15,7 @@ pub(super) struct PackageSearch<'a> {
 }
 
 impl<'a> PackageSearch<'a> {
-    /// The unnamed package is left out, because no other module can refer to it.
+    /// The unnamed package is left out, because the evaluator does not follow it into another module.
     pub(super) fn new(packages: impl IntoIterator<Item = &'a str>) -> Result<Self, BuildError> {
         let packages: Vec<_> = packages.into_iter().filter(|package| !package.is_empty()).collect();
         let last_parts = AhoCorasick::new(packages.iter().map(|package| simple_name(package)))?;

@@ -41,13 +41,13 @@ pub(super) fn unaffected_files(
     let changed_names: HashSet<_> = changed.iter().map(|file| files.name(&file.path)).collect();
     if !policy.may_show_tests {
         let connected = request.inputs.iter().filter(|input| !unaffected.contains(&input.shown));
-        let (changed, untouched): (Vec<_>, Vec<_>) =
+        let (touched, untouched): (Vec<_>, Vec<_>) =
             connected.partition(|input| changed_names.contains(&input.shown));
         let tests: Vec<_> =
             untouched.into_iter().filter(|input| is_test(&input.path(&request.lookup.here), files)).collect();
 
-        // The findings of a test are infos. But a suppression comment in it, or in code that it calls, can get a warning.
-        if matching_files([&tests[..], &changed].concat(), &request.lookup, may_have_comment).is_empty() {
+        // The findings of a test are infos. But a suppression comment in it, or in a changed helper, can get a warning.
+        if matching_files([&tests[..], &touched].concat(), &request.lookup, may_have_comment).is_empty() {
             unaffected.extend(tests.iter().map(|input| input.shown.clone()));
         }
     }
