@@ -2,6 +2,7 @@
 
 use std::{
     collections::{HashMap, HashSet},
+    rc::Rc,
     sync::Arc,
 };
 
@@ -56,7 +57,7 @@ pub(super) struct LossReport<'a> {
     /// The file and key of each setting that a loss or a doubt is about.
     explained: HashSet<(String, &'static str)>,
     /// The findings of the rules about each client, including those that a comment excuses.
-    by_client: HashMap<Arc<ClientIdentity>, Vec<RuleFinding>>,
+    by_client: HashMap<Arc<ClientIdentity>, Vec<Rc<RuleFinding>>>,
 }
 
 struct RuleFinding {
@@ -79,12 +80,11 @@ impl<'a> LossReport<'a> {
         let excused = excused_by_comments(&report.suppressed);
         let reported = report.findings.iter().map(|finding| (finding, false));
         for (finding, is_excused) in reported.chain(excused.map(|finding| (finding, true))) {
-            let subject = finding.subject.as_deref();
-            for client in subject.into_iter().flat_map(|subject| &subject.clients) {
-                by_client
-                    .entry(client.clone())
-                    .or_default()
-                    .push(RuleFinding { finding: finding.clone(), is_excused });
+            let Some(subject) = &finding.subject else { continue };
+            // A finding lists its clients, so a copy for each would take quadratic memory.
+            let shared = Rc::new(RuleFinding { finding: finding.clone(), is_excused });
+            for client in &subject.clients {
+                by_client.entry(client.clone()).or_default().push(Rc::clone(&shared));
             }
         }
 
@@ -167,7 +167,7 @@ impl<'a> LossReport<'a> {
     }
 
     fn findings_about(&self, row: &ListedClient) -> impl Iterator<Item = &RuleFinding> {
-        self.by_client.get(&row.identity).into_iter().flatten()
+        self.by_client.get(&row.identity).into_iter().flatten().map(Rc::as_ref)
     }
 
     /// Whether a new error says that a client does not start, and fails the run.
