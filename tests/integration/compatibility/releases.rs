@@ -27,7 +27,7 @@ const LIMITS: &[&str] = &[
 ];
 
 /// Every release, the oldest first.
-pub(super) static RELEASES: [Release; 16] = [
+pub(super) static RELEASES: [Release; 17] = [
     Release {
         commit: "f210034",
         missed: &[
@@ -51,6 +51,7 @@ pub(super) static RELEASES: [Release; 16] = [
     Release { commit: "931d6af", missed: &[STRAY_KEY] },
     Release { commit: "ba2e02c", missed: &[STRAY_KEY] },
     Release { commit: "05197bf", missed: &[STRAY_KEY] },
+    Release { commit: "90045b4", missed: &[] },
 ];
 
 impl Release {
