@@ -69,10 +69,9 @@ pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, Mal
         && document.comments().next().is_none()
         && source.contains_any(&["ignore[", "ignore-file["])
     {
-        let lines = (1..=usize::MAX).map_while(|line| Some(Comment { span: source.line_span(line)?, line }));
-        return lines
-            .filter(|comment| is_comment_line(source, comment.line))
-            .filter_map(|comment| parse_directive(document, None, comment))
+        let comments = source.lines().filter(|(_, span)| is_comment_line(source, *span));
+        return comments
+            .filter_map(|(line, span)| parse_directive(document, None, Comment { span, line }))
             .collect();
     }
 
@@ -122,10 +121,10 @@ pub(crate) fn loss_comments(document: &Document) -> Vec<Span> {
         .collect()
 }
 
-fn is_comment_line(source: &Source, line: usize) -> bool {
-    source.line_span(line).is_some_and(|span| {
-        ["#", "//"].iter().any(|marker| source.text(span).trim_start().starts_with(marker))
-    })
+fn is_comment_line(source: &Source, line: Span) -> bool {
+    let text = source.text(line);
+    let text = text.trim_start();
+    text.starts_with('#') || text.starts_with("//")
 }
 
 fn parse_directive(
@@ -173,8 +172,9 @@ fn parse_directive(
 
     // A finding can be on a line that no reader parsed, such as an override in a script.
     let line_scope = || {
-        let line = (comment.line..usize::MAX).find(|line| !is_comment_line(source, *line))?;
-        let is_blank = source.text(source.line_span(line)?).trim().is_empty();
+        let mut lines = (comment.line..usize::MAX).map_while(|line| Some((line, source.line_span(line)?)));
+        let (line, span) = lines.find(|(_, span)| !is_comment_line(source, *span))?;
+        let is_blank = source.text(span).trim().is_empty();
         (!is_blank).then_some(DirectiveScope::Line(line))
     };
     let scope = file_scope

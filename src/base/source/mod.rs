@@ -206,7 +206,7 @@ impl Source {
         let checkpoint = offset / STEP;
         let index =
             self.checkpoints()[checkpoint].line_ends + count_line_ends(bytes, checkpoint * STEP, offset);
-        self.0.line_numbers.get(index).map_or(index + 1, |number| *number)
+        self.line_number(index)
     }
 
     /// Returns the span of a line without its line break, or `None` if the line does not exist.
@@ -218,11 +218,25 @@ impl Source {
             numbers => numbers.binary_search(&line).ok()?,
         };
         let start = if index == 0 { 0 } else { self.line_end(index - 1)? + 1 };
-        let end = self.line_end(index).map_or(bytes.len(), |end| {
-            // For CR LF, `end` points at the LF.
-            end - usize::from(end > start && bytes[end] == b'\n' && bytes[end - 1] == b'\r')
-        });
-        Some(Span::new(start, end))
+        Some(span_before_break(bytes, start, self.line_end(index)))
+    }
+
+    /// Returns the number and the span of each line. This reads the file once, whereas each call of `line_span` searches
+    /// from a checkpoint.
+    pub(crate) fn lines(&self) -> impl Iterator<Item = (usize, Span)> {
+        let bytes = self.bytes();
+        let ends = line_ends(bytes, 0, bytes.len()).map(Some).chain([None]);
+        let mut start = 0;
+        ends.enumerate().map(move |(index, end)| {
+            let span = span_before_break(bytes, start, end);
+            start = end.map_or(bytes.len(), |end| end + 1);
+            (self.line_number(index), span)
+        })
+    }
+
+    /// Returns the number of the line with this 0-based index. An excerpt keeps the numbers of its file.
+    fn line_number(&self, index: usize) -> usize {
+        self.0.line_numbers.get(index).map_or(index + 1, |number| *number)
     }
 
     /// Returns the span of the line that contains `offset`, including its line break.
@@ -349,6 +363,13 @@ fn decode_latin1(bytes: &[u8]) -> String {
 fn line_ends(bytes: &[u8], from: usize, to: usize) -> impl Iterator<Item = usize> {
     let breaks = memchr::memchr2_iter(b'\n', b'\r', &bytes[from..to]).map(move |at| from + at);
     breaks.filter(move |at| bytes[*at] == b'\n' || bytes.get(at + 1) != Some(&b'\n'))
+}
+
+/// Returns the span of the line that begins at `start`. `end` is the last byte of its line break, which the last line lacks.
+fn span_before_break(bytes: &[u8], start: usize, end: Option<usize>) -> Span {
+    let Some(end) = end else { return Span::new(start, bytes.len()) };
+    let is_crlf = end > start && bytes[end] == b'\n' && bytes[end - 1] == b'\r';
+    Span::new(start, end - usize::from(is_crlf))
 }
 
 /// Counts the line breaks whose last byte is in `from..to`.

@@ -24,6 +24,16 @@ fn lines_end_at_lf_cr_and_crlf() {
 }
 
 #[test]
+fn walking_the_lines_gives_the_same_spans_as_looking_each_up() {
+    let excerpt = Source::excerpt("a.log", "a\nb\nc".into(), vec![3, 4, 9]);
+    let files = ["", "a", "\n", "a\r", "a\nb\r\nc\rd\n\r\r\n", "\r\n\r\nb"].map(source);
+    for file in files.into_iter().chain([excerpt]) {
+        let looked_up: Vec<_> = (1..10).filter_map(|line| Some((line, file.line_span(line)?))).collect();
+        assert_eq!(file.lines().collect::<Vec<_>>(), looked_up, "{:?}", file.bytes());
+    }
+}
+
+#[test]
 fn line_lookup_works_across_checkpoints() {
     for ending in ["\n", "\r", "\r\n"] {
         for width in [0, 1, 2, 1021, 1022, 1023, 1024, 1025, 3000] {

@@ -21,7 +21,7 @@ pub(crate) fn read_by_line(source: &Source) -> Document {
     let mut joined = Vec::new();
     // The offset and the column of the key whose value may continue on the next line.
     let mut open_value: Option<(usize, usize)> = None;
-    for (line, span) in (1..=source.line_count()).filter_map(|line| Some((line, source.line_span(line)?))) {
+    for (line, span) in source.lines() {
         let Some(text) = source.borrowed_text(span).filter(|text| !text.trim().is_empty()) else { continue };
         let indent = text.len() - text.trim_start().len();
 
