@@ -23,7 +23,7 @@ pub(crate) fn to_dotted(name: &str) -> String {
             dotted.push('.');
         }
         follows_lower_case = character.is_ascii_lowercase();
-        dotted.push(if "_-[".contains(character) { '.' } else { character.to_ascii_lowercase() });
+        dotted.push(if matches!(character, '_' | '-' | '[') { '.' } else { character.to_ascii_lowercase() });
     }
     dotted
 }

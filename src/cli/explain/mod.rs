@@ -10,6 +10,7 @@ mod mentions;
 mod ranking;
 mod related_rules;
 mod search;
+mod terms;
 mod topics;
 
 use std::{

@@ -1,19 +1,18 @@
 //! Ranks the entries for a query by their full text, with BM25 over stemmed words and pairs of adjacent words.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 
-use rust_stemmers::{Algorithm, Stemmer};
-
-use super::entries::{self, Entry};
-use crate::analysis::symptom::{Audience, search_form, to_dotted};
+use super::{
+    entries::{self, Entry},
+    terms::{StemmedText, Term, Vocabulary},
+};
+use crate::analysis::symptom::Audience;
 
 const MAX_RESULTS: usize = 3;
 /// The number of times that an entry's name and title count.
 const TITLE_WEIGHT: usize = 3;
 /// The rest of a longer query is a stack trace, which would hide its first line.
 const MAX_QUERY_CHARACTERS: usize = 500;
-/// A shorter word is too often one edit away from an unrelated one.
-const MIN_CORRECTED_LENGTH: usize = 7;
 
 /// An entry that resembles a query.
 pub(super) struct Hit {
@@ -29,15 +28,14 @@ pub(super) struct Hit {
 /// must have as a whole.
 pub(super) fn rank(query: &str, shown: &[&str], audience: &Audience) -> Vec<Hit> {
     let entries = entries::all(audience);
-    let texts: Vec<_> = entries.iter().map(full_text).collect();
+    let mut vocabulary = Vocabulary::default();
+    let documents: Vec<_> = entries.iter().map(|entry| vocabulary.stem_text(&full_text(entry))).collect();
 
     let query: String = query.chars().take(MAX_QUERY_CHARACTERS).collect();
     let is_name = !query.contains(char::is_whitespace);
-    let query = if is_name { query } else { correct_typos(&query, &texts) };
-    let wanted = terms(&query);
-    let wanted_stems = stems(&query);
+    let query = if is_name { query } else { vocabulary.correct_typos(&query) };
+    let StemmedText { stems: wanted_stems, terms: wanted } = vocabulary.stem_text(&query);
 
-    let documents: Vec<_> = texts.iter().map(|text| terms(text)).collect();
     let scores = bm25_scores(&wanted, &documents).into_iter().enumerate().filter(|(_, score)| *score > 0.0);
     let mut scores: Vec<_> = scores.map(|(index, score)| (index, score * entries[index].weight)).collect();
     scores.sort_by(|(index, score), (other_index, other_score)| {
@@ -45,7 +43,7 @@ pub(super) fn rank(query: &str, shown: &[&str], audience: &Audience) -> Vec<Hit>
     });
 
     let has_most_words = |index: usize| {
-        let entry_stems = stems(&texts[index]);
+        let entry_stems = &documents[index].stems;
         if is_name {
             entry_stems.windows(wanted_stems.len()).any(|run| run == wanted_stems)
         } else {
@@ -60,7 +58,7 @@ pub(super) fn rank(query: &str, shown: &[&str], audience: &Audience) -> Vec<Hit>
     let hits = best.take(MAX_RESULTS).map(|index| {
         let Entry { name, title, passages, .. } = &entries[index];
         let passage = passages.iter().rev().max_by_key(|passage| {
-            let passage_terms = terms(passage);
+            let passage_terms = vocabulary.stem_text(passage).terms;
             wanted.iter().filter(|term| passage_terms.contains(term)).count()
         });
         Hit { name, title: title.clone(), passage: passage.cloned(), has_most_words: has_most_words(index) }
@@ -72,54 +70,20 @@ fn full_text(Entry { name, title, passages, keywords, .. }: &Entry) -> String {
     format!("{name}\n{title}\n").repeat(TITLE_WEIGHT) + &passages.join("\n") + "\n" + keywords
 }
 
-/// Replaces each word that no text has with one that is a single edit away.
-fn correct_typos(query: &str, texts: &[String]) -> String {
-    let vocabulary: BTreeSet<_> = texts.iter().flat_map(|text| words(text)).collect();
-    let correct = |word: String| {
-        if word.len() < MIN_CORRECTED_LENGTH || vocabulary.contains(&word) {
-            return word;
-        }
-        vocabulary.iter().find(|other| strsim::osa_distance(&word, other) == 1).cloned().unwrap_or(word)
-    };
-    words(query).into_iter().map(correct).collect::<Vec<_>>().join(" ")
-}
-
-/// Splits text into lower-case words, also within names such as `maxPollRecords`.
-fn words(text: &str) -> Vec<String> {
-    let dotted = to_dotted(&text.replace(['\'', '’'], ""));
-    let words = dotted.split(|character: char| !character.is_ascii_alphanumeric());
-    words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
-}
-
-fn stems(text: &str) -> Vec<String> {
-    let stemmer = Stemmer::create(Algorithm::English);
-    words(text).iter().filter_map(|word| Some(stemmer.stem(search_form(word)?).into_owned())).collect()
-}
-
-/// Returns the stems of a text, and the pairs of stems that are adjacent within a line.
-fn terms(text: &str) -> Vec<String> {
-    let of_line = |line| {
-        let stems = stems(line);
-        let pairs: Vec<_> = stems.windows(2).map(|pair| pair.join(" ")).collect();
-        stems.into_iter().chain(pairs)
-    };
-    text.lines().flat_map(of_line).collect()
-}
-
 /// Scores each document with Okapi BM25, using Lucene's parameters. A document without a term of the query scores 0.
 #[allow(clippy::cast_precision_loss, reason = "the counts are far below 2^24")]
-fn bm25_scores(query: &[String], documents: &[Vec<String>]) -> Vec<f32> {
+fn bm25_scores(query: &[Term], documents: &[StemmedText]) -> Vec<f32> {
     const K1: f32 = 1.2;
     const B: f32 = 0.75;
     let total = documents.len() as f32;
-    let mean_length = documents.iter().map(Vec::len).sum::<usize>() as f32 / total;
+    let mean_length = documents.iter().map(|document| document.terms.len()).sum::<usize>() as f32 / total;
     let mut scores = vec![0.0; documents.len()];
     for term in query {
-        let matching = documents.iter().filter(|document| document.contains(term)).count() as f32;
+        let matching = documents.iter().filter(|document| document.terms.contains(term)).count() as f32;
         let rarity = (1.0 + (total - matching + 0.5) / (matching + 0.5)).ln();
         for (score, document) in scores.iter_mut().zip(documents) {
-            let count = document.iter().filter(|candidate| *candidate == term).count() as f32;
-            let length = document.len() as f32 / mean_length;
+            let count = document.terms.iter().filter(|candidate| *candidate == term).count() as f32;
+            let length = document.terms.len() as f32 / mean_length;
             *score += rarity * (count * (K1 + 1.0) / (count + K1 * (1.0 - B + B * length)));
         }
     }
@@ -128,13 +92,17 @@ fn bm25_scores(query: &[String], documents: &[Vec<String>]) -> Vec<f32> {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     /// Returns the names, such as `at-least-once` or `KIP-98`, that no entry has.
     fn missing(names: &BTreeSet<String>) -> Vec<&String> {
+        let mut vocabulary = Vocabulary::default();
+        let mut stems = |text: &str| vocabulary.stem_text(text).stems;
         let texts: Vec<_> =
             entries::all(&Audience::default()).iter().map(|entry| stems(&full_text(entry))).collect();
-        let is_found = |name: &str| {
+        let mut is_found = |name: &str| {
             let wanted = stems(name);
             texts.iter().any(|own| own.windows(wanted.len()).any(|run| run == wanted))
         };
