@@ -1,14 +1,17 @@
 //! Short descriptions of commonly used settings.
 
-use super::KeyId;
+use std::sync::LazyLock;
 
-fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
-    include_str!("descriptions.tsv").lines().filter_map(|line| line.split_once('\t'))
-}
+use foldhash::HashMap;
+
+use super::KeyId;
 
 /// Returns the description of a client, framework or broker setting.
 pub(crate) fn description_of(name: &str) -> Option<&'static str> {
-    rows().find(|(key, _)| *key == name).map(|(_, description)| description)
+    static DESCRIPTIONS: LazyLock<HashMap<&str, &str>> = LazyLock::new(|| {
+        include_str!("descriptions.tsv").lines().filter_map(|line| line.split_once('\t')).collect()
+    });
+    DESCRIPTIONS.get(name).copied()
 }
 
 impl KeyId {

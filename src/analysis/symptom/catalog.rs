@@ -48,6 +48,9 @@ pub(crate) struct Symptom {
     /// Error code names from `codes.tsv`. Each also matches by number, exception, and Java or librdkafka
     /// message.
     pub codes: Vec<String>,
+    /// The codes that `codes` names, in the order of their table.
+    #[serde(skip)]
+    error_codes: Vec<&'static ErrorCode>,
     /// Exceptions that have no error code.
     pub names: Vec<String>,
     /// Patterns for substrings of error messages. `*` matches any text, and `{key}` the name of the setting
@@ -86,7 +89,11 @@ pub(crate) fn symptoms() -> &'static [Symptom] {
     static SYMPTOMS: LazyLock<Vec<Symptom>> = LazyLock::new(|| {
         let parse =
             |text| toml::from_str::<BTreeMap<String, Symptom>>(text).expect("the tests parse every symptom");
-        FILES.into_iter().flat_map(parse).map(|(id, symptom)| Symptom { id, ..symptom }).collect()
+        let complete = |(id, symptom): (String, Symptom)| {
+            let is_named = |code: &&ErrorCode| symptom.codes.iter().any(|name| name == code.name());
+            Symptom { id, error_codes: ErrorCode::all().iter().filter(is_named).collect(), ..symptom }
+        };
+        FILES.into_iter().flat_map(parse).map(complete).collect()
     });
     &SYMPTOMS
 }
@@ -102,7 +109,7 @@ impl Symptom {
     }
 
     pub(crate) fn error_codes(&self) -> impl Iterator<Item = &'static ErrorCode> {
-        ErrorCode::all().iter().filter(|code| self.codes.iter().any(|name| name == code.name()))
+        self.error_codes.iter().copied()
     }
 
     pub(crate) fn all_names(&self) -> impl Iterator<Item = &str> {
