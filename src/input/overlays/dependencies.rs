@@ -1,6 +1,9 @@
 //! Finds the dependencies of a chart, which `helm dependency build` copies or downloads into `charts`.
 
-use std::path::{Path, PathBuf};
+use std::{
+    collections::HashSet,
+    path::{Path, PathBuf},
+};
 
 use super::{chart::MANIFEST, strict_yaml::parse};
 use crate::base::{source::normalize_path, vfs::FileSystem};
@@ -77,6 +80,7 @@ pub(super) fn resolve_copies(
     resolve: &dyn Fn(&Path, &str) -> Result<PathBuf, &'static str>,
 ) -> Result<Vec<ChartCopy>, (PathBuf, &'static str)> {
     let mut copies = vec![(chart.to_owned(), PathBuf::new())];
+    let mut seen = HashSet::new();
     let mut next = 0;
     while let Some((user, place)) = copies.get(next).cloned() {
         for Dependency { file, name, repository, .. } in declared_dependencies(&user, file_system) {
@@ -95,7 +99,7 @@ pub(super) fn resolve_copies(
             }
 
             let copy = (directory, place.join("charts").join(name));
-            if copy.0.parent() != Some(&user.join("charts")) && !copies.contains(&copy) {
+            if copy.0.parent() != Some(&user.join("charts")) && seen.insert(copy.clone()) {
                 copies.push(copy);
             }
         }
