@@ -10,7 +10,6 @@ use rayon::prelude::*;
 use crate::{
     applications::boot_module::{MAIN, SETTINGS, application, pom, sender},
     project::{Project, failing},
-    sample::one_in,
     single_file::{STREAMS, WORKER, findings, json, run},
 };
 
@@ -174,37 +173,33 @@ fn a_spring_key_hides_nothing_in_a_file_whose_client_is_stated() {
     ];
 
     let cases = mistakes.iter().flat_map(|mistake| layouts.iter().map(move |layout| (mistake, layout)));
-    one_in(2, cases).collect::<Vec<_>>().into_par_iter().for_each(
-        |((role, release, mistake), (path, others))| {
-            let plain = format!("bootstrap.servers=k:9092\n{mistake}\n");
-            let by_flag = (String::new(), format!("check --client {release} --role {role} {path}"));
-            let by_block =
-                (format!("[[properties]]\nfiles = ['{path}']\n"), format!("check --client {release}"));
+    cases.collect::<Vec<_>>().into_par_iter().for_each(|((role, release, mistake), (path, others))| {
+        let plain = format!("bootstrap.servers=k:9092\n{mistake}\n");
+        let by_flag = (String::new(), format!("check --client {release} --role {role} {path}"));
+        let by_block = (format!("[[properties]]\nfiles = ['{path}']\n"), format!("check --client {release}"));
 
-            for (config, command) in [by_flag, by_block] {
-                let project = Project::repository(others);
-                project.write("ackward.toml", &config);
-                project.write(path, &plain);
-                let before = failing(&project, &command);
-                assert!(!before.is_empty(), "{config}{command}: {mistake} has no warning");
+        for (config, command) in [by_flag, by_block] {
+            let project = Project::repository(others);
+            project.write("ackward.toml", &config);
+            project.write(path, &plain);
+            let before = failing(&project, &command);
+            assert!(!before.is_empty(), "{config}{command}: {mistake} has no warning");
 
-                for line in spring_lines {
-                    project.write(path, format!("{plain}{line}\n"));
-                    let after = failing(&project, &command);
-                    let is_kept = before.iter().all(|finding| after.contains(finding));
-                    assert!(
-                        is_kept,
-                        "{config}{command}: {line} turns {before:?} into {after:?} beside {others:?}"
-                    );
-                }
-
-                project.write(path, format!("{plain}{WEAK}\n"));
-                let is_reported =
-                    has_finding_or_gap(&project.json(&command), path, plain.lines().count() + 1);
-                assert!(is_reported, "{config}{command}: {mistake} hides {WEAK} beside {others:?}");
+            for line in spring_lines {
+                project.write(path, format!("{plain}{line}\n"));
+                let after = failing(&project, &command);
+                let is_kept = before.iter().all(|finding| after.contains(finding));
+                assert!(
+                    is_kept,
+                    "{config}{command}: {line} turns {before:?} into {after:?} beside {others:?}"
+                );
             }
-        },
-    );
+
+            project.write(path, format!("{plain}{WEAK}\n"));
+            let is_reported = has_finding_or_gap(&project.json(&command), path, plain.lines().count() + 1);
+            assert!(is_reported, "{config}{command}: {mistake} hides {WEAK} beside {others:?}");
+        }
+    });
 }
 
 #[test]

@@ -5,7 +5,7 @@ mod releases;
 use serde_json::json;
 
 use self::releases::RELEASES;
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const BASELINE: &str = "ackward-baseline.json";
 
@@ -22,7 +22,7 @@ fn failures(project: &Project, args: &[&str]) -> Vec<String> {
 
 #[test]
 fn released_baselines_cover_unchanged_files() {
-    for release in one_in(RELEASES.len() - 1, &RELEASES) {
+    for release in &RELEASES {
         let project = release.unpack("project.json");
         project.write(BASELINE, release.fixture(BASELINE));
         assert_eq!(failures(&project, &["--baseline", BASELINE]), release.missed, "{}", release.commit);
@@ -31,7 +31,7 @@ fn released_baselines_cover_unchanged_files() {
 
 #[test]
 fn released_suppressions_cover_unchanged_files() {
-    for release in one_in(RELEASES.len(), &RELEASES) {
+    for release in &RELEASES {
         assert_eq!(failures(&release.unpack("suppressed.json"), &[]), release.missed, "{}", release.commit);
     }
 }
