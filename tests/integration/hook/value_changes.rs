@@ -10,7 +10,7 @@ use rayon::prelude::*;
 use serde_json::{Value, json};
 
 use super::{CLIENT, DELETED, HOOK, staged};
-use crate::project::Project;
+use crate::{project::Project, sample::sample_size};
 
 const FILE: &str = "producer.properties";
 
@@ -273,7 +273,7 @@ fn effective_values(project: &Project, has_environments: bool) -> Values {
 
 #[test]
 fn the_list_equals_the_difference_between_the_effective_values() {
-    let counts = (0..60).into_par_iter().map(|seed| {
+    let counts = (0..sample_size(9, 60)).into_par_iter().map(|seed| {
         let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
         let mut pick = |count: usize| (0..count).new_tree(&mut runner).unwrap().current();
         let (block, paths, prefix) = LAYOUTS[usize::try_from(seed).unwrap() % LAYOUTS.len()];
@@ -313,5 +313,5 @@ fn the_list_equals_the_difference_between_the_effective_values() {
         assert_eq!(listed, expected, "seed {seed}");
         listed.len()
     });
-    assert!(counts.sum::<usize>() > 100);
+    assert!(counts.sum::<usize>() > sample_size(15, 100));
 }

@@ -5,7 +5,7 @@ use std::{fmt::Write as _, fs, path::Path};
 use rayon::prelude::*;
 
 use super::{CLIENT, DELETED, staged};
-use crate::{generated::assert_generated, project::Project};
+use crate::{generated::assert_generated, project::Project, sample::one_in};
 
 const ROW: &str = "\n=== ";
 const COMMAND: &str = "$ ackward ";
@@ -112,7 +112,10 @@ fn check_table(name: &str) {
         let failure = shared.clone().with_sections(row).failure_of_way_out()?;
         Some(format!("{}\n{failure}", row.lines().next()?))
     };
-    let failures: Vec<_> = rows.par_iter().filter_map(describe_failure).collect();
+    // A row that shows no command may still get one from the hook, as in another format.
+    let (mut followed, others): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.contains("\n  ackward "));
+    followed.extend(one_in(10, others));
+    let failures: Vec<_> = followed.into_par_iter().filter_map(describe_failure).collect();
     assert!(
         failures.is_empty(),
         "the printed command does not let these commits pass:\n\n{}",

@@ -215,8 +215,12 @@ fn borrowed(files: &Files) -> Vec<(&str, &str)> {
 #[test]
 fn the_quiet_hook_equals_the_whole_comparison() {
     let by_edit = Edit::ALL.into_iter().zip(0..);
-    let cases = by_edit
-        .flat_map(|((edit, supply), seed)| generated_cases(seed, sample_size(3, 12), &cases(edit, supply)));
+    let cases = by_edit.flat_map(|((edit, supply), seed)| {
+        let mut cases = generated_cases(seed, 12, &cases(edit, supply));
+        // The sample needs a value that can block the commit.
+        cases.sort_by_key(|case| case.acks == "-1");
+        cases.into_iter().take(sample_size(1, usize::MAX))
+    });
 
     let outcome = |case: Case| {
         let before = case.before();
