@@ -184,14 +184,18 @@ fn sarif_results_have_a_rule_and_a_root_relative_uri() {
 
 #[test]
 fn sarif_rules_have_the_fields_that_code_scanning_requires() {
+    let mut report = edge_cases::report();
+    let sample = report.findings[0].clone();
+    report.findings.clear();
     for rule in ackward::rule::rules() {
-        let mut report = edge_cases::report();
-        report.findings.truncate(1);
-        report.findings[0].rule = rule.id;
-        let mut out = Vec::new();
-        Format::Sarif.write(&report, TextStyle::default(), &mut out).unwrap();
-        let sarif: Value = serde_json::from_slice(&out).unwrap();
-        let rules = sarif["runs"][0]["tool"]["driver"]["rules"].as_array().unwrap();
+        report.findings.push_mut(sample.clone()).rule = rule.id;
+    }
+    let mut out = Vec::new();
+    Format::Sarif.write(&report, TextStyle::default(), &mut out).unwrap();
+    let sarif: Value = serde_json::from_slice(&out).unwrap();
+    let rules = sarif["runs"][0]["tool"]["driver"]["rules"].as_array().unwrap();
+
+    for rule in ackward::rule::rules() {
         let descriptor = rules.iter().find(|descriptor| descriptor["id"] == rule.id).unwrap();
         for text in
             ["/name", "/shortDescription/text", "/fullDescription/text", "/help/text", "/help/markdown"]
