@@ -2,12 +2,12 @@
 # The functions that the scripts in this directory share; to be sourced.
 
 say() { printf '\n== %s (after %s s)\n' "$*" "$SECONDS"; }
-# check COMMAND…: prints the output in one piece at the end, so that parallel checks do not mix theirs.
+# check COMMAND…: prints its time and its output in one piece at the end, so that parallel checks do not mix theirs.
 check() {
-    local log status=0 start=$SECONDS
+    local log duration status=0 TIMEFORMAT='%0R s, with %0U s of user and %0S s of system CPU'
     log=$(mktemp)
-    "$@" > "$log" 2>&1 || status=$?
-    say "$*: exit $status in $((SECONDS - start)) s"
+    duration=$({ time "$@" > "$log" 2>&1; } 2>&1) || status=$?
+    say "$*: exit $status in $duration"
     cat "$log" && rm "$log"
     return "$status"
 }
