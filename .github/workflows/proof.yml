@@ -22,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [platforms, packaging, release, outputs, web, libraries, deployments, frameworks, brokers, builds, growth, fuzz]
+        part: [cases, platforms, packaging, release, outputs, web, libraries, deployments, frameworks, brokers, builds, growth, fuzz]
     env:
       PART: ${{ matrix.part }}
     steps:

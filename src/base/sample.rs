@@ -1,4 +1,4 @@
-//! Lets a unit test run a fixed sample of a grid, or all of it under `ALL_CASES=1`, which `.ci/run` sets.
+//! Lets a unit test run a fixed sample of a grid, or all of it under `ALL_CASES=1`, which `.ci/full` sets.
 
 use std::{env, fs, path::Path};
 

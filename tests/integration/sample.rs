@@ -1,4 +1,4 @@
-//! Runs a fixed sample of a large set of cases, or all of it under `ALL_CASES=1`, which `.ci/run` sets.
+//! Runs a fixed sample of a large set of cases, or all of it under `ALL_CASES=1`, which `.ci/full` sets.
 //! Use it only for recordings, generated cases, grids and laws over all rules. A case that someone wrote out always runs.
 
 use std::{cell::RefCell, env};
