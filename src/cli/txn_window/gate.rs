@@ -17,14 +17,15 @@ use crate::{
 
 const NO_CLIENT: &str = "the window was not checked: no transactional client was found";
 
-/// Warns of the windows that `--check` could not check. Returns the exit status, if that decides it.
+/// Warns of the windows that `--check` could not check. Returns the exit status, which is `status` unless they change it.
 pub(super) fn report_unchecked(
     args: &WindowArgs,
     sizing: &Sizing,
     cases: &Cases,
     incomplete: &[&WindowCase],
+    status: Status,
     terminal: &mut Terminal,
-) -> Result<Option<Status>, CliError> {
+) -> Result<Status, CliError> {
     terminal.flush()?;
 
     let mut unchecked: Vec<_> = cases.unsaved.iter().chain(&cases.undecided).collect();
@@ -38,15 +39,16 @@ pub(super) fn report_unchecked(
         paths.push(".".as_ref());
     }
 
-    // A gate on paths without a transactional client must not pass.
+    // A gate that judged nothing must not pass.
     if lacks_client(args, cases) {
-        terminal.warning(NO_CLIENT);
-        if cases.target == Target::Files || sizing.has_measured_inputs()? {
-            return Ok(Some(Status::Findings));
-        }
-        paths.extend(sizing.paths.iter().map(Path::new));
+        return Err(CliError::Unread(NO_CLIENT.into()));
     }
-    Ok(fails_on_unchecked(args, sizing, &paths)?.then_some(Status::Failed))
+    if incomplete.len() == cases.windows.len() && status == Status::Clean {
+        return Err(CliError::Unread(
+            "no window was checked; give its inputs, or save them with --save".into(),
+        ));
+    }
+    Ok(if fails_on_unchecked(args, sizing, &paths)? { Status::Failed } else { status })
 }
 
 fn lacks_client(args: &WindowArgs, cases: &Cases) -> bool {

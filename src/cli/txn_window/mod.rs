@@ -171,7 +171,7 @@ fn size_cases(
     if !args.check && !args.fix {
         return Ok(status);
     }
-    Ok(gate::report_unchecked(args, sizing, &cases, &incomplete, terminal)?.unwrap_or(status))
+    gate::report_unchecked(args, sizing, &cases, &incomplete, status, terminal)
 }
 
 /// Applies `--vary` and `--save` to the queries. A client that a search found gets its title, and that of its pipeline.

@@ -454,7 +454,7 @@ fn both_commands_use_the_deployed_broker_without_a_saved_window() {
             let check = project.run_line(&format!("{path} --format concise"));
             assert_eq!(
                 [check.status, run_in(&project, &format!("{path} --check")).status],
-                [i32::from(is_rejected); 2]
+                if is_rejected { [1, 1] } else { [0, 2] }
             );
             assert_eq!(check.out.contains("ops/server.properties:2"), is_rejected, "{}", check.out);
         }

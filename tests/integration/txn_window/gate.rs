@@ -12,15 +12,17 @@ fn check_with_complete_inputs_fails_without_a_transactional_client() {
     let status = |flags: &str| run_in(&project, &format!(". {flags}")).status;
     assert_eq!(
         [&format!("{LEDGER} --check"), LEDGER, "--check", "--check --fail-on-unchecked"].map(status),
-        [1, 0, 0, 2]
+        [2, 0, 2, 2]
     );
 }
 
 #[test]
-fn a_check_without_inputs_warns_and_honours_fail_on_unchecked() {
+fn a_client_without_inputs_beside_a_checked_one_warns_and_honours_fail_on_unchecked() {
     for (config, status) in [("", 0), ("fail-on-unchecked = true\n", 2)] {
-        let project = Project::repository(&[("producer.properties", PRODUCER), ("ackward.toml", config)]);
-        for path in [".", "producer.properties"] {
+        let project = super::ledger(450_000);
+        project.write("ackward.toml", format!("{config}{}", project.read("ackward.toml")));
+        project.write("orders/producer.properties", PRODUCER);
+        for (path, status) in [(".", status), ("orders/producer.properties", 2)] {
             let run = run_in(&project, &format!("{path} --check"));
             assert!(
                 run.status == status && run.err.contains("the window was not checked"),
@@ -69,8 +71,8 @@ fn an_edit_that_adds_an_error_is_not_made() {
 #[test]
 fn check_fails_for_a_file_that_cannot_be_transactional() {
     for (name, text, status) in [
-        ("consumer.properties", "group.id=g\n", 1),
-        ("application.properties", "spring.kafka.producer.acks=all\n", 1),
+        ("consumer.properties", "group.id=g\n", 2),
+        ("application.properties", "spring.kafka.producer.acks=all\n", 2),
         ("application.properties", "spring.kafka.producer.transaction-id-prefix=a\n", 0),
         ("producer.properties", "acks=all\n", 0),
     ] {

@@ -163,5 +163,5 @@ fn a_limit_suits_the_saved_window_that_uses_its_line() {
 #[test]
 fn fix_fails_without_a_transactional_client() {
     let project = Project::repository(&[CLIENT, ("consumer.properties", CONSUMER)]);
-    run_in(&project, &format!(". {INPUTS} --fix")).assert_status(1);
+    run_in(&project, &format!(". {INPUTS} --fix")).assert_status(2);
 }

@@ -55,14 +55,14 @@ fn every_transactional_client_is_listed_with_its_configured_timeout() {
 }
 
 #[test]
-fn check_without_measurements_fails_only_on_certain_problems() {
+fn check_without_measurements_finds_only_certain_problems_and_never_passes() {
     let project = multi_service_project();
     let status = |flags: &str| run_in(&project, &format!(". --check {flags}")).status;
-    assert_eq!(status(""), 0);
+    assert_eq!(status(""), 2);
     assert_eq!(status("--broker-set transaction.max.timeout.ms=600000"), 1);
     assert_eq!(status("--visibility 5m"), 1);
     project.write("flink/job.sql", flink_job(RESTART_AFTER_3_MIN, 3_600_000));
-    assert_eq!(status(""), 0, "the broker's maximum may be higher than its default");
+    assert_eq!(status(""), 2, "the broker's maximum may be higher than its default");
     project.write("flink/job.sql", flink_job(RESTART_AFTER_3_MIN, 190_000));
     assert_eq!(status(""), 1);
     project.write("flink/job.sql", "");

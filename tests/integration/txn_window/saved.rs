@@ -27,7 +27,7 @@ fn every_way_to_name_the_file_finds_its_saved_inputs() {
             assert!(run.out.contains("window: 222 s to 470 s"), "{paths}: {}", run.out);
         }
     }
-    run_in(&ledger(60_000), "producer.properties --check --isolated").assert_status(0);
+    run_in(&ledger(60_000), "producer.properties --check --isolated").assert_status(2);
 }
 
 #[test]
