@@ -40,6 +40,7 @@ use crate::{
         vfs::{Disk, FileSystem},
     },
     engine::lint::request::options::RunOptions,
+    input::client::EvidenceLevel,
     kafka::Role,
     workspace::git::WorkTree,
 };
@@ -109,9 +110,10 @@ impl Check {
 
     /// Returns `options` with those that follow from the check's own.
     fn complete_options(&self, options: RunOptions) -> RunOptions {
-        // A comparison pairs the clients of two revisions, so the pass must list them.
+        // A comparison pairs the clients of two revisions, and `--require` needs at least one, so the pass must list them.
         let has_base = self.diff_base.is_some();
-        RunOptions { has_base, lists_clients: options.lists_clients || has_base, ..options }
+        let lists_clients = options.lists_clients || has_base || options.required.is_some();
+        RunOptions { has_base, lists_clients, ..options }
     }
 
     /// Turns the requested files into the result of the run.
@@ -128,7 +130,25 @@ impl Check {
         pass = self.add_suppression_comments(pass, &mut request, &context, notices)?;
 
         let comparison = self.drop_known_findings(&mut pass, &request, &context, notices)?;
+        if self.requires_nothing(&pass, &request) {
+            notices.error(&Error::NothingRequired);
+            pass.run.incomplete = true;
+        }
         Ok(self.build_result(pass, comparison, &request, notices))
+    }
+
+    /// Whether `--require` was given for directories without a client. A comparison or a list of files may have none,
+    /// because a commit need not touch one.
+    fn requires_nothing(&self, pass: &Pass, request: &FileRequest) -> bool {
+        let lookup = &request.lookup;
+        lookup.options().required.is_some()
+            && self.diff_base.is_none()
+            && self
+                .scope
+                .roots()
+                .iter()
+                .any(|root| lookup.file_system.is_directory(&self.scope.here.join(root)))
+            && pass.clients.iter().all(|client| client.evidence == EvidenceLevel::Test)
     }
 
     /// Applies the base revision and the baselines to the last pass of a run.

@@ -49,6 +49,9 @@ pub enum Error {
         /// The maximum file size, in bytes.
         limit: u64,
     },
+    /// A requirement for directories that have no client.
+    #[error("--require found no client outside tests, so it proves nothing; check the paths")]
+    NothingRequired,
     /// A well-formed version that is not a known release.
     #[error("{} is not a known release of {}; {}", escaped(.text), .version.family(), nearest_release_hint(text, *.version))]
     UnknownRelease {

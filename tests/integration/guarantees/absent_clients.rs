@@ -29,7 +29,7 @@ fn a_workload_with_an_address_for_a_role_is_not_checked() {
     for (name, value, status) in [
         ("kafka.publisher.host", "hub", 1),
         ("KAFKA_EVENTS_URL", "hub:9092", 1),
-        ("KAFKA_CONSOLE_HOST", "ui:8080", 0),
+        ("KAFKA_CONSOLE_HOST", "ui:8080", 2),
     ] {
         let manifest = format!(
             "apiVersion: v1\nkind: Pod\nmetadata:\n  name: mailer\nspec:\n  containers:\n    - name: mailer\n      image: acme/mailer:1\n      \
@@ -45,8 +45,8 @@ fn a_host_with_a_brokers_port_is_an_address_under_any_name_with_kafka() {
     for (line, status) in [
         ("KAFKA_LETTERS_BINDER_BROKER: 'bus.example.test:9093'", 1),
         ("KAFKA_TARGET: a:9092,b:9092", 1),
-        ("KAFKA_METRICS: prometheus:9090", 0),
-        ("KAFKA_PORTS: 9092:9092", 0),
+        ("KAFKA_METRICS: prometheus:9090", 2),
+        ("KAFKA_PORTS: 9092:9092", 2),
     ] {
         let values = format!("app:\n  image: example/mailer:1\n  env:\n    {line}\n");
         let project = Project::repository(&[("mailer/values.yaml", &values)]);

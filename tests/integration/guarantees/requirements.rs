@@ -49,6 +49,7 @@ fn requirements_apply_with_any_selection_and_are_inherited() {
 
 #[test]
 fn an_unknown_guarantee_fails_a_requirement_except_in_tests() {
+    let reader = ("consumer.properties", "bootstrap.servers=k:9092\ngroup.id=a\n");
     let open = JAVA.replace("BODY", "p.put(\"enable.idempotence\", \"true\"); p.putAll(extra);");
     for (name, text, expected) in [
         ("A.java", &*open, 1),
@@ -56,7 +57,7 @@ fn an_unknown_guarantee_fails_a_requirement_except_in_tests() {
         ("templates/map.yaml", TEMPLATE, 1),
         ("src/test/java/A.java", &open, 0),
     ] {
-        let found = requirement_findings(&[(name, text)], "--require idempotent");
+        let found = requirement_findings(&[(name, text), reader], "--require idempotent");
         assert_eq!(found.len(), expected, "{name}: {found:?}");
         assert!(found.iter().all(|one| one.starts_with("warning requirement-not-proved")), "{found:?}");
     }

@@ -96,7 +96,7 @@ fn a_listener_selects_its_factory_by_a_constant_of_another_file() {
 
 #[test]
 fn a_channel_of_the_test_profile_of_quarkus_is_a_test() {
-    for (profile, status) in [("test", 0), ("staging", 1)] {
+    for (profile, status) in [("test", 2), ("staging", 1)] {
         let settings =
             format!("quarkus.http.port=1\n%{profile}.mp.messaging.outgoing.feed.connector=smallrye-kafka\n");
         let project = Project::repository(&[("src/main/resources/application.properties", &settings)]);
@@ -125,6 +125,7 @@ fn test_fixtures_and_the_subprojects_of_sbt_are_no_clients() {
         ("src/integrationTest/docker/gateway.yml", "producer:\n  bootstrap.servers: k:1\n  acks: '1'\n"),
         ("build.sbt", "lazy val root = project\n  .aggregate(kafka, core)\n"),
         ("project/Versions.scala", "object Versions\n"),
+        ("producer.properties", "bootstrap.servers=k:1\nenable.idempotence=true\n"),
     ]);
     project.run_line("check --client 3.9.1 --require idempotent").assert_status(0);
 }
