@@ -98,6 +98,12 @@ impl DeclaredClients {
         unmatched.map(|(_, pattern)| pattern.fill(&Captures::default()))
     }
 
+    /// Whether the first path is a literal and shared one, and its file is absent.
+    pub(crate) fn lacks_shared_base(&self) -> bool {
+        self.block.patterns.first().is_some_and(|first| first.is_literal() && !self.block.is_own(0))
+            && self.matched.files.keys().all(|reading| reading.pattern != 0)
+    }
+
     pub(crate) fn environments(&self) -> impl Iterator<Item = &String> {
         self.environments.iter().map(|(environment, _)| &environment.name).filter(|name| *name != DEFAULT)
     }

@@ -17,7 +17,7 @@ use crate::{
 pub(super) struct Properties {
     /// The paths in the order of loading, relative to this file. Later files win. A path may have `{service}`, `{env}`
     /// and `{name}`.
-    files: Spanned<Vec<Spanned<String>>>,
+    pub(super) files: Spanned<Vec<Spanned<String>>>,
     /// The prefix of each client, or a list of its prefixes in the order of loading. `""` stands for the bare keys.
     prefixes: Option<Spanned<Vec<Prefixes>>>,
     /// The environments in which the clients run. `{env}` matches only these. By default, they come from the paths.

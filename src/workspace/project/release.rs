@@ -11,6 +11,7 @@ use super::{
     settings::{SettingSource, Settings, Sourced},
     spanned::Spanned,
 };
+use crate::base::source::FileSpan;
 
 /// An `[[override]]` that names a release, identified by its text so that it can be found in another revision.
 #[derive(PartialEq, Eq)]
@@ -54,6 +55,16 @@ impl Project {
         let (_, layer) =
             self.enclosing_layers().find(|(_, layer)| layer.exact_release(file, &self.here).is_some())?;
         ReleaseOverride::of(layer.release_override(file, &self.here)?.0, layer)
+    }
+
+    /// Whether `at` is a path of an override in this project that `old` has too.
+    pub(crate) fn has_path_of(&self, old: &ReleaseOverride, at: &FileSpan) -> bool {
+        let layers = self.enclosing_layers().map(|(_, layer)| layer);
+        let own =
+            layers.filter(|layer| layer.shown == old.file && layer.contents().name() == at.source.name());
+        own.flat_map(|layer| &layer.config.overrides)
+            .flat_map(|block| &block.value.paths)
+            .any(|path| path.source_span() == at.span && old.paths.contains(&path.value))
     }
 
     /// Returns the place of the override `old`, if this project has it unchanged and it matches none of `files`.

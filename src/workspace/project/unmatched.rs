@@ -3,6 +3,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use super::{globs::Globs, layers::Layer, nearest::closest_name, spanned::Spanned};
@@ -11,7 +12,7 @@ use crate::{
         source::{Source, Span, escaped},
         spelling,
     },
-    input::document::ServiceName,
+    input::{declared::DeclaredBlock, document::ServiceName},
 };
 
 /// The files and clients of a run that one configuration file can select. Paths are absolute.
@@ -29,8 +30,18 @@ pub(crate) type ServiceProfiles<'a> = BTreeMap<&'a str, BTreeSet<&'a str>>;
 pub(crate) struct Unmatched<'a> {
     pub(crate) at: &'a Spanned<String>,
     pub(crate) message: String,
-    /// Whether a requirement may miss clients because of it.
-    pub(crate) affects_requirement: bool,
+    pub(crate) effect: Effect,
+}
+
+/// What a selection that is empty by mistake costs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Effect {
+    /// It can hide no finding.
+    Harmless,
+    /// A requirement may miss clients.
+    MissesClients,
+    /// A client may be checked with the wrong release, role or layers.
+    MisreadsClients,
 }
 
 impl Layer {
@@ -47,6 +58,8 @@ impl Layer {
             .flat_map(|block| [&block.value.paths, &block.value.services, &block.value.profiles]);
         required
             .chain(self.services.iter().map(|(paths, _)| &paths.patterns))
+            .chain(self.overrides.iter().map(|paths| &paths.patterns))
+            .chain(self.config.properties.iter().map(|block| &block.value.files.value))
             .flatten()
             .map(Spanned::source_span)
             .collect()
@@ -70,6 +83,10 @@ impl Layer {
     /// Returns a glob as the file spells it.
     fn spelling(&self, glob: &Spanned<String>) -> String {
         escaped(self.source.text(glob.source_span()).trim_matches(['"', '\''])).into_owned()
+    }
+
+    fn describe_unmatched(&self, glob: &Spanned<String>) -> String {
+        format!("`{}` matches no file that ackward reads", self.spelling(glob))
     }
 
     /// Whether `[[service]]` or `[[override]]` blocks select files.
@@ -108,7 +125,7 @@ impl Layer {
             self.config.require.iter().zip(&self.requirements).zip(selected)
         {
             let mut report =
-                |at, message| unmatched.push(Unmatched { at, message, affects_requirement: true });
+                |at, message| unmatched.push(Unmatched { at, message, effect: Effect::MissesClients });
 
             for name in &block.value.services {
                 if is_complete && !services.iter().any(|service| service.is(&name.value)) {
@@ -168,13 +185,14 @@ impl Layer {
         working_dir: &Path,
     ) -> Vec<Unmatched<'_>> {
         let mut unmatched = Vec::new();
-        let describe = |glob| format!("`{}` matches no file that ackward reads", self.spelling(glob));
+        let describe = |glob| self.describe_unmatched(glob);
 
         let all_files = Vec::from_iter(files);
         for (index, (paths, _)) in self.services.iter().enumerate() {
             for at in self.unmatched_globs(paths, &all_files, working_dir) {
                 let affects_requirement = self.has_requirement_on_service(index, &all_files, working_dir);
-                unmatched.push(Unmatched { at, message: describe(at), affects_requirement });
+                let effect = if affects_requirement { Effect::MissesClients } else { Effect::Harmless };
+                unmatched.push(Unmatched { at, message: describe(at), effect });
             }
         }
         if !checks_overrides {
@@ -187,12 +205,26 @@ impl Layer {
                 overridden[block].push(file);
             }
         }
-        for (paths, files) in self.overrides.iter().zip(&overridden) {
+        for ((block, paths), files) in self.config.overrides.iter().zip(&self.overrides).zip(&overridden) {
+            let decides_reading = block.value.client.is_some() || block.value.role.is_some();
+            let effect = if decides_reading { Effect::MisreadsClients } else { Effect::Harmless };
             for at in self.unmatched_globs(paths, files, working_dir) {
-                unmatched.push(Unmatched { at, message: describe(at), affects_requirement: false });
+                unmatched.push(Unmatched { at, message: describe(at), effect });
             }
         }
         unmatched
+    }
+
+    /// Returns the `[[properties]]` blocks for which `lacks_files` holds.
+    pub(crate) fn unmatched_declarations(
+        &self,
+        lacks_files: impl Fn(&Arc<DeclaredBlock>) -> bool,
+    ) -> impl Iterator<Item = Unmatched<'_>> {
+        let blocks = self.config.properties.iter().zip(&self.properties);
+        blocks.filter(move |(_, block)| lacks_files(block)).filter_map(|(written, _)| {
+            let at = written.value.files.value.first()?;
+            Some(Unmatched { at, message: self.describe_unmatched(at), effect: Effect::MisreadsClients })
+        })
     }
 
     /// Whether a requirement applies to the `[[service]]` block at `index`. The requirement must name the service,

@@ -153,7 +153,7 @@ fn an_invalid_block_is_refused_at_its_line() {
         ("files = ['../a.properties']", 2, "outside the project"),
         ("files = ['a.properties']\nprefixes = [[]]", 2, "ackward.toml:4"),
         ("files = ['{name}.properties', '{service}.properties']", 2, "a.properties matches two patterns"),
-        ("files = ['b.properties']", 0, "matches no file"),
+        ("files = ['b.properties']", 1, "matches no file"),
     ] {
         let run = declaring(block, &[("a.properties", STRONG)]).run_line("check");
         assert!(run.status == status && run.err.contains(message), "{block}: {}", run.err);

@@ -158,6 +158,8 @@ fn a_move_out_of_an_override_passes_only_if_the_releases_stay() {
         releases.dedup();
         let expected = i32::from(releases != case.releases());
         assert_eq!(case.status(&project, "check --staged --diff-base HEAD"), expected, "{case:?}");
-        assert_eq!(moved.status(&project, "check"), i32::from(moved.must_fail()), "{case:?}");
+        // The override now matches no file, which is a finding of its own.
+        let status = moved.status(&project, "check --ignore requirement-not-proved");
+        assert_eq!(status, i32::from(moved.must_fail()), "{case:?}");
     });
 }

@@ -86,6 +86,20 @@ fn a_move_passes_if_the_release_stays_or_the_client_is_a_test() {
 }
 
 #[test]
+fn only_a_move_excuses_an_override_that_matches_no_file() {
+    let project = moved(&[("ackward.toml", &CONFIG.replace("3.6.2", "3.9.1"))]);
+    assert!(project.run_line(HOOK).err.contains("`refunds/**` matches no file"));
+    assert_eq!(rules(&project, "check"), ["requirement-not-proved"]);
+
+    stage(&project, "ackward.toml", &CONFIG.replace("3.6.2", "3.9.1").replace("refunds", "retruns"));
+    assert_eq!(rules(&project, HOOK), ["requirement-not-proved"]);
+
+    project.git(&["reset", "--hard"]);
+    project.git(&["rm", "-r", "refunds"]);
+    assert_eq!(rules(&project, HOOK), ["requirement-not-proved"]);
+}
+
+#[test]
 fn a_later_override_for_a_client_that_stays_is_no_move() {
     let project =
         Project::repository(&[("ackward.toml", CONFIG), ("refunds/producer.properties", RELIES_ON_DEFAULT)]);

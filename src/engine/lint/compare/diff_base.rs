@@ -14,6 +14,7 @@ use super::{
     changes::{Base, Changes},
     client_pairs::{Pairing, pair_revisions},
     guarantee_changes::{ChangedClient, compare},
+    moved_release::excuse_left_overrides,
     newly_failing,
     old_findings::{find_old, name_new_environments},
     opt_outs::remove_opt_outs,
@@ -81,7 +82,7 @@ pub(crate) fn apply(
     let mut old_findings = OldFindings { baselines, request };
     for base in &bases {
         let is_old = find_old(base.pass, pass, &BTreeMap::new(), base.pairing);
-        old_findings.suppress(base.pass, is_old, &mut pass.run, notices);
+        old_findings.suppress(base, is_old, &mut pass.run, notices);
     }
 
     let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
@@ -195,10 +196,23 @@ struct OldFindings<'a> {
 
 impl OldFindings<'_> {
     /// Suppresses each finding of `run` that `is_old` marks, unless it would now make a plain run fail.
-    fn suppress(&mut self, base: &BasePass, mut is_old: Vec<bool>, run: &mut Run, notices: &mut dyn Notices) {
-        newly_failing::reopen(self.baselines, base, &self.request.lookup, run, &mut is_old);
+    fn suppress(
+        &mut self,
+        base: &Base<'_, '_>,
+        mut is_old: Vec<bool>,
+        run: &mut Run,
+        notices: &mut dyn Notices,
+    ) {
+        let lookup = &self.request.lookup;
+        newly_failing::reopen(self.baselines, base.pass, lookup, run, &mut is_old);
+        excuse_left_overrides(
+            base.pairing,
+            [&base.pass.request.lookup, lookup],
+            &run.report.findings,
+            &mut is_old,
+        );
         Baseline::suppress(&mut run.report, &is_old);
-        note_comparison(&base.commit, base.uses_current_config, notices);
+        note_comparison(&base.pass.commit, base.pass.uses_current_config, notices);
     }
 }
 

@@ -19,7 +19,7 @@ use crate::{
     },
     base::{
         rule_id,
-        source::{Source, normalize_path},
+        source::{FileSpan, Source, normalize_path},
     },
     engine::lint::request::lookup::Lookup,
     input::client::EvidenceLevel,
@@ -94,6 +94,29 @@ impl MovedRelease {
             ..bare_finding(rule, file, report.place(file, span), &details)
         };
         report.add(finding, &[&now]);
+    }
+}
+
+/// Marks the findings about the paths of an override that its clients left. [`MovedRelease`] judges that move.
+pub(super) fn excuse_left_overrides(
+    pairing: &Pairing<'_>,
+    [old_lookup, lookup]: [&Lookup; 2],
+    findings: &[Finding],
+    is_old: &mut [bool],
+) {
+    let was_left = |at: &FileSpan| {
+        let files = pairing.pairs.iter().flat_map(|[before, _]| own_files(before, lookup));
+        files.into_iter().any(|file| {
+            let project_in = |lookup: &Lookup| lookup.project(file.parent()?).ok();
+            let old = project_in(old_lookup).and_then(|project| project.release_override(&file));
+            old.zip(project_in(lookup)).is_some_and(|(old, project)| project.has_path_of(&old, at))
+        })
+    };
+    for (finding, is_old) in findings.iter().zip(is_old) {
+        // A finding in `ackward.toml` has no role of its own.
+        if finding.rule == rule_id::REQUIREMENT_NOT_PROVED && finding.roles == [Role::Shared] {
+            *is_old |= finding.at.as_ref().is_some_and(was_left);
+        }
     }
 }
 

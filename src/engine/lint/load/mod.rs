@@ -2,7 +2,7 @@
 
 mod assemble;
 pub(super) mod coverage;
-mod declared;
+pub(crate) mod declared;
 mod families;
 mod file_settings;
 mod fragments;

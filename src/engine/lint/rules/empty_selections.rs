@@ -28,6 +28,7 @@ use crate::{
     engine::lint::{
         Error, NoNotices,
         load::{
+            declared::lacks_files,
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
             unread,
@@ -44,12 +45,12 @@ use crate::{
         build_files::is_build_file,
         project::{
             Layer, Project,
-            unmatched::{Candidates, ServiceProfiles, Unmatched},
+            unmatched::{Candidates, Effect, ServiceProfiles, Unmatched},
         },
     },
 };
 
-/// Adds a finding for each empty selection that weakens a requirement, and returns warnings about the others.
+/// Adds a finding for each empty selection that can hide a mistake, and returns warnings about the others.
 /// Findings need a run over the whole project.
 pub(crate) fn report(
     inventory: &Inventory,
@@ -89,12 +90,21 @@ pub(crate) fn report(
         if is_complete {
             empty_selections.extend(layer.unmatched_paths(&candidates.files, is_enforced, &lookup.here));
         }
+        if is_enforced {
+            // Assembling the declared clients has already warned of these.
+            for unmatched in layer.unmatched_declarations(|block| lacks_files(block, lookup)) {
+                add_finding(unmatched, layer, lookup, report, tasks)?;
+            }
+        }
 
         for unmatched in empty_selections {
-            if is_enforced && unmatched.affects_requirement {
+            let is_finding = is_enforced && unmatched.effect != Effect::Harmless;
+            // A comparison hides the finding if it is old or follows an accepted move, but a plain run still fails.
+            if !is_finding || (unmatched.effect == Effect::MisreadsClients && lookup.options().has_base) {
+                warnings.push(layer.error(unmatched.at, unmatched.message.clone()).to_string());
+            }
+            if is_finding {
                 add_finding(unmatched, layer, lookup, report, tasks)?;
-            } else {
-                warnings.push(layer.error(unmatched.at, unmatched.message).to_string());
             }
         }
     }
@@ -195,8 +205,8 @@ fn add_finding(
     let listed = tasks.with_ids().rfind(|(_, task)| task.input.shown == input.shown);
     let id = listed.map_or(tasks.next_id(), |(id, _)| id);
 
-    let details =
-        Details { variant: Some(Variant::Selection), ..Details::new([(Argument::Fault, unmatched.message)]) };
+    let variant = if unmatched.effect == Effect::MissesClients { Variant::Selection } else { Variant::Block };
+    let details = Details { variant: Some(variant), ..Details::new([(Argument::Fault, unmatched.message)]) };
     let mut finding = Finding {
         // Baselines tell the findings of one file apart by their keys.
         keys: vec![unmatched.at.value.clone()],

@@ -113,6 +113,12 @@ pub(crate) fn assemble_declared<'a>(
     Ok(names)
 }
 
+/// Whether a block matches no file, or lacks the shared file that all of its clients load first.
+pub(crate) fn lacks_files(block: &Arc<DeclaredBlock>, lookup: &Lookup) -> bool {
+    declared_clients(block, lookup)
+        .is_ok_and(|declared| declared.files().next().is_none() || declared.lacks_shared_base())
+}
+
 /// Finds the files and environments of a block in the revision of `lookup`.
 fn declared_clients(block: &Arc<DeclaredBlock>, lookup: &Lookup) -> Result<DeclaredClients, Ambiguity> {
     DeclaredClients::of(block, &*lookup.file_system, |file| selected_profiles(file, lookup))

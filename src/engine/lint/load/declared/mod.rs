@@ -36,3 +36,4 @@ pub(super) mod stack;
 mod warnings;
 
 pub(super) use blocks::assemble_declared;
+pub(crate) use blocks::lacks_files;
