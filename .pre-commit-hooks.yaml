@@ -9,6 +9,8 @@
   files: &files |
     (?ix)
     \.(properties|props|config|conf|cfg|delta|ini|json|yaml|yml|env|service|container|hocon|sh|bash|zsh|java|kt|scala|sql|py|go)(\.(template|tmpl|tpl|j2|erb|epp|ftl|mustache|in|dist|sample|example|default))*$
+    # A stage may follow the extension, as in producer.properties.prod.
+    |\.(properties|props|config|conf|cfg|delta|ini|yaml|yml)\.[^/]*(dev|live|local|prd|prod|qa|sandbox|stag|stg|test|uat)[^/]*$
     |(^|/)(\.env\.[^/]*|[^./]*\.template)$
     # Other common names of an env_file: worker.vars, connect-env, env.prod, .envs/connect.
     |(^|[/._-])(envs?|environment|vars|variables)([._-](list|txt|local|dev|test|staging|prod))?$

@@ -8,7 +8,7 @@ use std::{
 use super::repository::ConfigRepository;
 use crate::{
     input::assembly::Files,
-    input::layout::{MAIN_RESOURCES, SourceSet},
+    input::layout::{MAIN_RESOURCES, SourceSet, has_extension},
 };
 
 /// The extensions of configuration files, from Spring Boot's lowest priority to its highest.
@@ -115,6 +115,5 @@ pub(crate) fn path_for_profile(path: &Path, profile: &str) -> PathBuf {
 }
 
 pub(crate) fn is_yaml(path: &Path) -> bool {
-    path.extension()
-        .is_some_and(|extension| ["yml", "yaml"].iter().any(|yaml| extension.eq_ignore_ascii_case(yaml)))
+    has_extension(path, &["yml", "yaml"])
 }

@@ -17,7 +17,7 @@ use crate::{
     input::{
         assembly::Files,
         document::{Gap, GapKind, Limit, MAX_OFFSET},
-        layout::{JvmModules, MAIN_RESOURCES, build_root},
+        layout::{JvmModules, MAIN_RESOURCES, build_root, has_extension},
     },
 };
 
@@ -27,9 +27,7 @@ const APPLICATION: &str = "application.conf";
 const REFERENCE: &str = "reference.conf";
 
 pub(crate) fn has_hocon_extension(path: &Path) -> bool {
-    path.extension().is_some_and(|extension| {
-        ["conf", "hocon"].iter().any(|expected| extension.eq_ignore_ascii_case(expected))
-    })
+    has_extension(path, &["conf", "hocon"])
 }
 
 /// Whether a file may have a HOCON `include`, as a quick test before parsing. Other `.conf` formats do not

@@ -1,6 +1,8 @@
 //! Classifies file names, to decide which files a directory run reads and which it only lists as not checked.
 
-use crate::input::assembly::SOURCE_CODE;
+use std::path::Path;
+
+use crate::{base::stage::Stage, input::assembly::SOURCE_CODE};
 
 /// The default file name for standard input.
 pub(crate) const STDIN: &str = "<stdin>";
@@ -132,16 +134,41 @@ pub(crate) fn has_format_extension(name: &str) -> bool {
 }
 
 /// Returns the file extension, ignoring template suffixes such as `.j2`, and whether such a suffix was
-/// present.
+/// present. A stage after the extension is ignored too.
 fn extension(name: &str) -> (&str, bool) {
+    let (stem, last) = split_extension(name);
+    let is_template = stem.len() + last.len() + usize::from(!last.is_empty()) < name.len();
+    let (_, before) = split_extension(stem);
+    let has_stage =
+        (PROPERTIES.contains(&before) || matches!(before, "yaml" | "yml")) && is_stage_suffix(last);
+    (if has_stage { before } else { last }, is_template)
+}
+
+/// Whether a file has one of `extensions`. A stage may follow it, as in `application.yml.prod`.
+pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
+    let ends_with_one = |path: &Path| {
+        path.extension().is_some_and(|found| extensions.iter().any(|one| found.eq_ignore_ascii_case(one)))
+    };
+    ends_with_one(path)
+        || (path.file_stem().is_some_and(|stem| ends_with_one(stem.as_ref()))
+            && path.extension().is_some_and(|suffix| is_stage_suffix(&suffix.to_string_lossy())))
+}
+
+/// Whether a suffix names the environment of a copy, as in `producer.properties.prod` or `producer.properties.qa2`.
+fn is_stage_suffix(suffix: &str) -> bool {
+    suffix == "live" || Stage::of_any_word(suffix) != Stage::Unnamed
+}
+
+/// Splits a name before its last extension that is not a template's.
+fn split_extension(name: &str) -> (&str, &str) {
     let mut rest = name;
     while let Some(dot) = rest.bytes().rposition(|byte| byte == b'.') {
         if !TEMPLATES.contains(&&rest[dot + 1..]) {
-            return (&rest[dot + 1..], rest.len() < name.len());
+            return (&rest[..dot], &rest[dot + 1..]);
         }
         rest = &rest[..dot];
     }
-    ("", rest.len() < name.len())
+    (rest, "")
 }
 
 #[cfg(test)]

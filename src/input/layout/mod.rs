@@ -48,8 +48,8 @@ pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself, 
 pub(crate) use dependencies::{has_main_code, runtime_modules};
 pub(crate) use dependency::{Dependency, is_well_known_group};
 pub(crate) use file_type::{
-    FileType, STDIN, can_configure_client, has_dedicated_reader, has_format_extension, is_candidate, is_form,
-    is_properties, is_source_code,
+    FileType, STDIN, can_configure_client, has_dedicated_reader, has_extension, has_format_extension,
+    is_candidate, is_form, is_properties, is_source_code,
 };
 pub(crate) use gradle_dependencies::GradleProject;
 pub(crate) use gradle_script::{GradleScript, project_path};
