@@ -3,13 +3,16 @@
 //! In a source set, the source set decides. Elsewhere, code and configuration follow different conventions.
 //! `deploy/test/app.properties` describes an environment, but `orders/test/helpers.py` is test code.
 
-use std::path::{Path, PathBuf};
+use std::{
+    ffi::OsStr,
+    path::{Path, PathBuf},
+};
 
 use super::source_set::{SourceSet, has_test_word, split_words};
 use crate::{
     base::{
         source::file_name,
-        stage::means_production,
+        stage::{Stage, means_production},
         vfs::{FileKind, FileSystem},
     },
     input::assembly::Files,
@@ -44,23 +47,28 @@ pub(crate) fn is_test_path(path: &Path) -> bool {
 }
 
 /// Whether a file below `root` is in a test directory only because its environment is called `test` or `e2e`. Outside
-/// `src`, such a directory is an environment if one beside it is named for production.
+/// `src`, such a directory is an environment if one beside it is named for production, or if one for another stage has the
+/// same file.
 pub(crate) fn is_in_test_environment(file: &Path, root: &Path, file_system: &dyn FileSystem) -> bool {
     let Ok(path) = file.strip_prefix(root) else { return false };
     if !is_test_path(path) || path.iter().any(|name| name == "src") {
         return false;
     }
 
-    let has_production = |directory: &Path| {
+    let has_other_environment = |directory: &Path, own_name: &OsStr| {
+        let below = file.strip_prefix(directory.join(own_name)).unwrap_or(file);
+        let has_same_file = |name: &str| {
+            (name == "live" || Stage::of_any_word(name).is_early() && !has_test_word(name))
+                && file_system.is_file(&directory.join(name).join(below))
+        };
         let entries = file_system.list(directory).unwrap_or_default();
-        entries
-            .iter()
-            .any(|entry| entry.kind == FileKind::Directory && means_production(entry.name()) == Some(true))
+        let mut siblings = entries.iter().filter(|entry| entry.kind == FileKind::Directory);
+        siblings.any(|entry| means_production(entry.name()) == Some(true) || has_same_file(entry.name()))
     };
     let mut directory = root.to_owned();
     let mut without_environments = PathBuf::new();
     for name in path {
-        let is_environment = (name == "test" || name == "e2e") && has_production(&directory);
+        let is_environment = (name == "test" || name == "e2e") && has_other_environment(&directory, name);
         without_environments.push(if is_environment { "environment".as_ref() } else { name });
         directory.push(name);
     }

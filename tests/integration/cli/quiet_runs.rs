@@ -24,7 +24,7 @@ fn show_settings_says_how_a_file_is_read() {
             "shop.kafka.hosts=k:9092",
             "not checked some settings the file has a broker's address",
         ),
-        ("test/producer.properties", WEAK, "read test yes"),
+        ("test/sample.properties", WEAK, "read test yes"),
         ("apps/a/test.properties", "linger.ms=5", "test no"),
         (
             "apps/a/prod.properties",
