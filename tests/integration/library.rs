@@ -33,7 +33,7 @@ fn source_is_checked_against_the_specified_release() {
 
 #[test]
 fn unknown_release_or_rule_is_an_error() {
-    assert!(matches!(lint("a.properties", "acks=1\n", "3.9.77"), Err(Error::UnknownRelease { .. })));
+    assert!(matches!(lint("a.properties", "acks=1\n", "3.77.0"), Err(Error::UnknownRelease { .. })));
     let select = Overrides { select: vec!["no-such-rule".into()], ..Overrides::default() };
     assert!(matches!(lint("a.properties", "acks=1\n", select), Err(Error::UnknownRule { .. })));
 }

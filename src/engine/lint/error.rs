@@ -162,7 +162,8 @@ fn nearest_release_hint(text: &str, version: Version) -> String {
     let is_platform = version > Version::NEWEST || text.contains("-c");
     if is_platform && let Some(apache) = apache_release_for_platform(text) {
         return format!(
-            "it looks like a Confluent Platform version, which is based on Apache Kafka {apache}: use {apache}"
+            "it looks like a Confluent Platform version, which is based on Apache Kafka {apache}: \
+             name the exact release of kafka-clients that your client uses"
         );
     }
 

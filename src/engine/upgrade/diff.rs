@@ -94,7 +94,7 @@ impl Diff {
 
             for (position, file) in side.files.iter_mut().enumerate() {
                 let applied = || {
-                    let releases = file.task.applied.releases_for_file(&file.parsed).clients;
+                    let releases = file.task.applied.releases_to_compare(&file.parsed).clients;
                     // A build or an image is better evidence than a `client` that it contradicts.
                     let known = releases.difference(file.task.applied.certainty.named);
                     if is_one_file || known.is_empty() { releases } else { known }

@@ -56,7 +56,7 @@ impl UpgradeEndpoints {
             ]);
         }
 
-        let mut read_as = task.applied.releases_for_file(parsed);
+        let mut read_as = task.applied.releases_to_compare(parsed);
         let family = self.to.map_or(read_as.clients.family(), Version::family);
         read_as.clients = read_as.clients.of_family(family);
         Ok([release_in_use(&read_as, file)?, self.to.unwrap_or(Version::newest_of(family))])

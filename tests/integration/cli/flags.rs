@@ -96,40 +96,40 @@ fn the_columns_variable_sets_the_output_width() {
 
 #[test]
 fn a_partial_version_gets_a_note_if_its_patch_releases_differ() {
+    const NEWER: &str = "bootstrap.servers=k:9092\nenable.idempotence=true\ndelivery.timeout.ms=130000\n";
     let project = Project::with(&[
-        ("a.properties", PRODUCER),
-        ("b.properties", PRODUCER),
-        ("c/ackward.toml", "client = \"3.0\"\n"),
+        ("a.properties", NEWER),
+        ("b.properties", NEWER),
+        ("c/ackward.toml", "client = \"2\"\n"),
     ]);
-    project.write("c/d.properties", PRODUCER.as_bytes());
-    let version_note = "note: 3.0 read as 3.0.2, the newest of 3.0.0 to 3.0.2\n";
+    project.write("c/d.properties", NEWER);
+    let version_note = "note: 2 read as 2.8.2, the newest of 2.0.0 to 2.8.2\n";
     let extra_notes = |args: &[&str]| {
         let run = project.run(args);
         run.assert_status(0);
         run.err.strip_prefix(version_note).unwrap().to_owned()
     };
-    let difference_note = "note: 3.0.0 differs from 3.0.2 in a.properties: idempotence-default-not-applied; --client \
-               3.0.0..3.0.2 shows it\n";
-    assert_eq!(extra_notes(&["a.properties", "--client", "3.0"]), difference_note);
-    assert_eq!(extra_notes(&["a.properties", "--client", "3.0", "--format", "json"]), difference_note);
-    assert!(extra_notes(&["c/d.properties"]).contains("differs from 3.0.2 in c/d.properties: "));
+    let difference_note = "note: 2.0.0 and 2.0.1 differ from 2.8.2 in a.properties: key-of-later-release; --client \
+               2.0.0..2.8.2 shows it\n";
+    assert_eq!(extra_notes(&["a.properties", "--client", "2"]), difference_note);
+    assert_eq!(extra_notes(&["a.properties", "--client", "2", "--format", "json"]), difference_note);
+    assert!(extra_notes(&["c/d.properties"]).contains("differ from 2.8.2 in c/d.properties: "));
     assert!(
-        extra_notes(&["a.properties", "b.properties", "--client", "3.0"])
+        extra_notes(&["a.properties", "b.properties", "--client", "2"])
             .contains(" in 2 files, a.properties first: ")
     );
-    assert!(
-        extra_notes(&["effective", "a.properties", "--client", "3.0"])
-            .contains("in a.properties: enable.idempotence; ")
-    );
-    let keys = ["effective", "a.properties", "--client", "3.0", "--keys", "linger.ms"];
-    assert!(extra_notes(&keys).contains("in a.properties: guarantees; "));
+    assert!(extra_notes(&["effective", "a.properties", "--client", "2"]).contains("in a.properties: acks, "));
+    let keys = ["effective", "e.properties", "--client", "2", "--keys", "linger.ms"];
+    project.write("e.properties", PRODUCER);
+    assert!(extra_notes(&keys).contains("in e.properties: guarantees; "));
     // An ignored rule does not cause the note.
-    assert_eq!(
-        extra_notes(&["a.properties", "--client", "3.0", "--ignore", "idempotence-default-not-applied"]),
-        ""
-    );
-    assert_eq!(project.run(&["a.properties", "--client", "3.0..3.0"]).err, version_note);
-    assert_eq!(project.run(&["a.properties", "--client", "3.0", "--quiet"]).err, "");
+    assert_eq!(extra_notes(&["a.properties", "--client", "2", "--ignore", "key-of-later-release"]), "");
+    assert_eq!(project.run(&["a.properties", "--client", "2..2", "--fail-on", "never"]).err, version_note);
+    assert_eq!(project.run(&["a.properties", "--client", "2", "--quiet"]).err, "");
+
+    // A release with the default bug is checked, so it needs no note.
+    let run = project.run_line("e.properties --client 3.0");
+    assert_eq!((run.status, &*run.err), (1, "note: 3.0 read as 3.0.2, the newest of 3.0.0 to 3.0.2\n"));
 }
 
 #[test]

@@ -50,7 +50,7 @@ fn an_unknown_release_is_an_error_that_suggests_the_nearest() {
             )
             .as_str(),
         ),
-        ("3.9.9", "3.9.9 is not a known release of kafka-clients; the nearest are 3.9.2 and 4.0.0"),
+        ("3.19.0", "3.19.0 is not a known release of kafka-clients; the nearest are 3.9.2 and 4.0.0"),
         (
             "banana",
             format!(

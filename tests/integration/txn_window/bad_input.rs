@@ -23,7 +23,7 @@ fn invalid_flag_values_are_rejected() {
         (&format!("{FLOOR} --broker-max 2147483648"), "a broker accepts 1 to 2147483647"),
         (&format!("{FLOOR} --vary restart=1s..2s/0"), "the step must not be 0"),
         (&format!("{FLOOR} --producer nowhere.properties"), "nowhere.properties: no such file"),
-        (&format!("{FLOOR} --client 3.9.9"), "3.9.9 is not a known release"),
+        (&format!("{FLOOR} --client 3.19.0"), "3.19.0 is not a known release"),
         (&format!("{FLOOR} --output nowhere/at/all"), "nowhere/at/all"),
     ] {
         let run = run(flags);

@@ -78,8 +78,8 @@ impl BaseReleases {
         self.files.verify()?;
 
         let declared = [
-            old.map(|old| applied.releases_for_file(&read(old))),
-            Some(task.applied.releases_for_file(parsed)),
+            old.map(|old| applied.releases_to_compare(&read(old))),
+            Some(task.applied.releases_to_compare(parsed)),
         ];
         Ok(match declared {
             [Some(previous), Some(now)]

@@ -199,6 +199,17 @@ impl FileSettings {
         selections.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(clients))
     }
 
+    /// Returns the releases at which a comparison of releases can start. It reads a partial version as its newest patch, so
+    /// those that are checked only because they may be meant are left out.
+    pub(crate) fn releases_to_compare(&self, file: &ParsedFile) -> ReleaseSelection {
+        let mut selection = self.releases_for_file(file);
+        let ReleaseCertainty { named, in_doubt, added_by_build, .. } = self.certainty;
+        if selection.clients.overlaps(named) {
+            selection.clients = selection.clients.difference(in_doubt.difference(added_by_build));
+        }
+        selection
+    }
+
     /// Returns the releases of a file whose clients run in `host`, as connectors do in a worker.
     pub(crate) fn with_inherited(&self, host: &ReleaseSelection) -> ReleaseSelection {
         let own = self.default_releases();

@@ -8,6 +8,7 @@ use std::{
 use super::{
     applied::{DecidedRelease, ReleaseOrigin},
     lookup::Lookup,
+    patches::Patches,
     release_clues::ReleaseClues,
     release_spec::ReleaseSpec,
 };
@@ -22,7 +23,7 @@ use crate::{
     engine::lint::{Error, Notices},
     model::effective::Era,
     workspace::{
-        build_files::{DeclaredRelease, Detected, vendor_release},
+        build_files::{DeclaredRelease, Detected},
         git::{display_path_in, repository_root_in},
         project::{Project, ProjectError, SettingSource, Settings, Sourced},
     },
@@ -170,17 +171,22 @@ impl Lookup {
         };
         let because = if is_known { because } else { format!("{because}: {}", spec.notes.join("; ")) };
 
-        // A vendor's version stands for a range here too, as it does in a build file.
-        let is_vendors = client.value.split(',').any(|item| vendor_release(item.trim()).is_some());
+        // A partial version, such as 3.0, or a vendor's version stands for a range, as it does in a build file.
         let patches =
             spec.partial.iter().map(|patches| patches.others).fold(VersionSet::NONE, VersionSet::union);
-        let in_doubt = if is_vendors { Era::DefaultNotApplied.among(patches) } else { VersionSet::NONE };
+        let in_doubt = Era::DefaultNotApplied.among(patches);
 
         let certainty = ReleaseCertainty { named: set, in_doubt, ..ReleaseCertainty::default() };
         let set = set.union(in_doubt);
+        let unchecked = |patches: &Patches| Patches { others: patches.others.difference(set), ..*patches };
+        let partial = spec.partial.iter().map(unchecked).collect();
         Ok(Some(DecidedRelease {
             is_newer: ReleaseSpec::is_newer_than_tables(&client.value, Family::Java),
-            ..DecidedRelease::new(ReleaseSpec { set, because, ..spec }, ReleaseOrigin::Settings, certainty)
+            ..DecidedRelease::new(
+                ReleaseSpec { set, because, partial, ..spec },
+                ReleaseOrigin::Settings,
+                certainty,
+            )
         }))
     }
 

@@ -157,7 +157,9 @@ impl ReleaseSpec {
             return;
         }
         if future_release(typed).is_some() {
-            self.notes.push(format!("{typed} is newer than any known release, so {newest} is assumed"));
+            let known =
+                if newest == Version::newest_of(newest.family()) { "release" } else { "patch of its line" };
+            self.notes.push(format!("{typed} is newer than any known {known}, so {newest} is assumed"));
         } else if newest.family() != Family::Java {
             self.notes.push(format!("{typed} read as {newest}, the nearest measured release"));
         } else if releases.len() > 1 {
@@ -174,9 +176,9 @@ pub(super) fn parse_release(text: &str) -> Result<Version, Error> {
     matching_releases(text)?.of_family(Family::Java).newest().ok_or_else(|| Error::NotARelease(text.into()))
 }
 
-/// Like [`matching_releases`], but the newest known release stands in for a later one.
+/// Like [`matching_releases`], but the newest known release before it stands in for a later one.
 fn matching_or_newest(text: &str) -> Result<VersionSet, Error> {
-    let newest = future_release(text).map(|version| VersionSet::one(Version::newest_of(version.family())));
+    let newest = future_release(text).map(|version| VersionSet::one(version.nearest_release()));
     newest.map_or_else(|| matching_releases(text), Ok)
 }
 
@@ -186,14 +188,19 @@ fn future_releases(spec: &str) -> impl Iterator<Item = Version> {
         .filter_map(|item| future_release(vendor_release(item).as_ref().map_or(item, |(release, _)| release)))
 }
 
-/// Parses a release that comes after the newest known one, unless it looks like a version of Confluent Platform.
+/// Parses a release that comes after the newest known one, or after the newest known patch of its line. A version that looks
+/// like one of Confluent Platform is none.
 fn future_release(text: &str) -> Option<Version> {
     let version = Version::parse_qualified(text)?;
     let newest = Version::newest_of(version.family());
     // Confluent's major version is several ahead of Apache's.
     let is_platform =
         || apache_release_for_platform(text).is_some() || version.numbers()[0] > newest.numbers()[0] + 1;
-    (version > newest && !is_platform() && matching_releases(text).is_err()).then_some(version)
+    let nearest = version.nearest_release();
+    let is_next_patch =
+        matches!(version.numbers(), [(1..), _, _, 0]) && nearest.numbers()[..2] == version.numbers()[..2];
+    let is_later = (version > newest && !is_platform()) || is_next_patch;
+    (is_later && matching_releases(text).is_err()).then_some(version)
 }
 
 /// Returns the known releases that match `text`: one for a full version, or all with that prefix for a
@@ -265,6 +272,17 @@ mod tests {
     }
 
     #[test]
+    fn a_later_patch_is_checked_as_the_newest_of_its_line_but_not_compared() {
+        let spec = ReleaseSpec::parse("3.9.9").unwrap();
+        assert_eq!(spec.notes, ["3.9.9 is newer than any known patch of its line, so 3.9.2 is assumed"]);
+        assert_eq!(spec.set.to_string(), "3.9.2");
+        assert!(ReleaseSpec::expect_one("3.9.9").is_err());
+        for spec in ["3.19.1", "0.10.3.0", "3.9.1.1"] {
+            assert!(ReleaseSpec::parse(spec).is_err(), "{spec}");
+        }
+    }
+
+    #[test]
     fn unselected_patches_are_recorded() {
         let others = |spec| {
             let partial = ReleaseSpec::parse(spec).unwrap().partial;
@@ -284,10 +302,6 @@ mod tests {
                 "99.9.9 is not a known release of kafka-clients; the newest known is {}",
                 Version::NEWEST
             )
-        );
-        assert_eq!(
-            parse_to_string("3.9.9"),
-            "3.9.9 is not a known release of kafka-clients; the nearest are 3.9.2 and 4.0.0"
         );
         assert_eq!(
             parse_to_string("0.8.2.1"),
