@@ -93,6 +93,10 @@ impl Message {
         self.qualify(Qualifier::Remark(text));
     }
 
+    pub(crate) fn retain_qualifiers(&mut self, is_kept: impl FnMut(&Qualifier) -> bool) {
+        self.qualifiers.retain(is_kept);
+    }
+
     /// Removes the last qualifier if `is_repeated` holds for it.
     pub(crate) fn drop_last_qualifier(&mut self, is_repeated: impl FnOnce(&Qualifier) -> bool) {
         self.qualifiers.pop_if(|last| is_repeated(last));

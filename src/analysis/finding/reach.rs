@@ -126,12 +126,6 @@ impl AffectedClients {
         self
     }
 
-    /// Returns the number of clients. The environments of one client do not count.
-    pub(crate) fn count(&self) -> usize {
-        let declared: BTreeSet<_> = self.declared.iter().map(DeclaredInstance::client).collect();
-        declared.len().max(self.functions.len()).max(self.clients.len()).max(1)
-    }
-
     /// Returns the declared clients that the scope is limited to.
     pub(crate) const fn declared(&self) -> &BTreeSet<DeclaredInstance> {
         &self.declared

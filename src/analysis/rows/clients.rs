@@ -22,6 +22,7 @@ use crate::{
         layout::is_source_code,
     },
     kafka::{DeliveryGuarantee, Role},
+    model::resolve::Basis,
 };
 
 /// An entry in the client inventory: a client with its guarantees, or a location that may create a client but
@@ -298,6 +299,12 @@ impl ListedClient {
     /// Returns the answer for a guarantee if the outside sources set nothing.
     pub(crate) fn has_guarantee_as_written(&self, guarantee: DeliveryGuarantee) -> Option<bool> {
         self.cell(guarantee)?.as_written().answer.holds
+    }
+
+    /// Whether the client is idempotent only by the default of a release that it may not use.
+    pub(crate) fn is_idempotence_assumed(&self) -> bool {
+        let cell = self.cell(DeliveryGuarantee::Idempotent);
+        self.is_release_in_doubt && cell.is_some_and(|cell| cell.as_written().answer.basis == Basis::Default)
     }
 
     pub(crate) fn answers(&self, guarantee: DeliveryGuarantee) -> Answers {

@@ -45,13 +45,22 @@ fn describe_states(clients: &[&ListedClient], only_weaknesses: bool) -> String {
 
 /// Returns the weakest fact about a client. A higher number is worse.
 fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, String)> {
-    use DeliveryGuarantee::{AcksAll, Idempotent, ManualCommit, Transactional};
+    use DeliveryGuarantee::{AcksAll, Idempotent, ManualCommit, ReadCommitted, Transactional};
     if let Some(failure) = client.describe_failure() {
         return Some((5, failure));
     }
 
     let state = |rank, guarantee| Some((rank, client.describe_guarantee(guarantee)));
     if client.role != Some(Role::Producer) {
+        // The fourth main check has no finding then, so the file would read like a correct one.
+        let written = &client.cell(ManualCommit)?.as_written().answer;
+        if written.holds.is_none()
+            && written.key.name() == key::ENABLE_AUTO_COMMIT.name()
+            && client.has_guarantee_as_written(ReadCommitted) == Some(true)
+        {
+            return Some((2, "with unknown auto-commit".into()));
+        }
+
         let cell = client.cell(ManualCommit).filter(|cell| cell.as_written().answer.holds == Some(false))?;
         // A framework can also commit early without auto-commit, by acknowledging records on receipt.
         let is_automatic = cell.answer.holds.is_some() && cell.answer.setting().is_some();
@@ -82,19 +91,11 @@ fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, 
         }
         None if !lacking.is_empty() => Some((3, "not idempotent on some releases".into())),
         None => Some((2, "with unknown idempotence".into())),
-        Some(true) if client.is_release_in_doubt && is_idempotent_by_default(client) => {
-            Some((2, "with unknown idempotence".into()))
-        }
+        Some(true) if client.is_idempotence_assumed() => Some((2, "with unknown idempotence".into())),
         Some(false) if acks.answer.holds == Some(false) => Some((
             4,
             [Idempotent, AcksAll].map(|guarantee| client.describe_guarantee(guarantee)).join(" and "),
         )),
         Some(holds) => state(if holds { IDEMPOTENT_RANK } else { 3 }, Idempotent),
     }
-}
-
-fn is_idempotent_by_default(client: &ListedClient) -> bool {
-    client
-        .cell(DeliveryGuarantee::Idempotent)
-        .is_some_and(|cell| cell.as_written().answer.basis == Basis::Default)
 }

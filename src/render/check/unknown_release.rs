@@ -1,32 +1,62 @@
 //! Shows one finding for all producers whose release is unknown, because one line answers them all.
 
+use std::collections::HashSet;
+
 use crate::{
-    analysis::{finding::Finding, report::Report, rule::definition::PolicyFlag},
+    analysis::{
+        finding::{Finding, Qualifier},
+        report::Report,
+        rule::definition::PolicyFlag,
+    },
     base::text::pluralize,
+    input::client::{EvidenceLevel, Inference},
+    kafka::Role,
 };
 
 /// Whether [`show_once`] would change the report.
 pub(super) fn is_repeated(report: &Report) -> bool {
-    count_producers(report) > 1
+    questions(report).nth(1).is_some() || count_producers(questions(report), report) > 1
 }
 
-/// Keeps the first of the most severe of these findings, and adds the number of producers to it.
+/// Keeps the first of the most severe of these findings, and adds the number of producers to it. Those that also ask for the
+/// library have another answer, so one of them stays too.
 pub(super) fn show_once(report: &mut Report) {
-    let Some(mut shown) = questions(report).rev().max_by_key(|finding| finding.severity).cloned() else {
-        return;
-    };
-    shown.message.remark(pluralize(count_producers(report), "producer"));
+    let asks_for_library =
+        |finding: &&Finding| finding.evidence == EvidenceLevel::Inferred(Inference::UncertainLibrary);
+    let groups: (Vec<_>, Vec<_>) = questions(report).partition(asks_for_library);
+    let shown: Vec<_> = <[_; 2]>::from(groups).iter().filter_map(|group| merge(group, report)).collect();
 
     report.findings.retain(|finding| !is_question(finding));
-    report.findings.push(shown);
+    report.findings.extend(shown);
     report.sort();
 }
 
-fn count_producers(report: &Report) -> usize {
-    questions(report).map(|finding| finding.reach.count()).sum()
+fn merge(group: &[&Finding], report: &Report) -> Option<Finding> {
+    let mut shown = group.iter().copied().rev().max_by_key(|finding| finding.severity)?.clone();
+    if group.len() > 1 {
+        // The first finding's profile or environments are not those of the others.
+        shown.message.retain_qualifiers(|qualifier| matches!(qualifier, Qualifier::Remark(_)));
+    }
+    let count = count_producers(group.iter().copied(), report);
+    if count > 1 {
+        shown.message.remark(pluralize(count, "producer"));
+    }
+    Some(shown)
 }
 
-fn questions(report: &Report) -> impl DoubleEndedIterator<Item = &Finding> {
+/// Counts producers by their ids, as the summary does, so the environments of one producer count once.
+fn count_producers<'a>(findings: impl Iterator<Item = &'a Finding>, report: &Report) -> usize {
+    let mut ids = HashSet::new();
+    for finding in findings {
+        for id in finding.client_ids().filter(|id| report.files.contains(id.file)) {
+            let identity = report.file(id.file).parsed.clients()[id.part].identity();
+            ids.insert((identity.id(Some(Role::Producer), None), finding.inner.is_empty()));
+        }
+    }
+    ids.len()
+}
+
+fn questions(report: &Report) -> impl Iterator<Item = &Finding> {
     report.findings.iter().filter(|finding| is_question(finding))
 }
 

@@ -415,8 +415,10 @@ fn format_counts(rows: &[ListedClient]) -> String {
 
         Some(match role {
             Some(Role::Producer) => {
-                let idempotent = of_kind()
-                    .filter(|client| client.has_guarantee(DeliveryGuarantee::Idempotent) == Some(true));
+                let idempotent = of_kind().filter(|client| {
+                    client.has_guarantee(DeliveryGuarantee::Idempotent) == Some(true)
+                        && !client.is_idempotence_assumed()
+                });
                 format!("{}, {} idempotent", pluralize(count, noun), idempotent.count())
             }
             Some(_) => pluralize(count, noun),
