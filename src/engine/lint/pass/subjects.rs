@@ -7,7 +7,7 @@ use foldhash::quality::FixedState;
 use crate::{
     analysis::{
         finding::{ClientId, Finding, Mistake, MistakenValue, Subject},
-        rule::{Rule, calls_line_ignored},
+        rule::{Rule, calls_line_ignored, definition::PolicyFlag},
     },
     base::sort::sorted_unique,
     engine::lint::load::loaded::LoadedFile,
@@ -66,7 +66,10 @@ impl SubjectFinder {
 
         // A framework's prefixes select its clients, but an application's prefix is only a name.
         let drops_prefix = client.classification.kind.is_client();
-        let settings = finding.keys.iter().map(|key| setting(key, drops_prefix, client.client, flagged));
+        // The other settings that the question lists do not create its dependence on the release.
+        let count = if PolicyFlag::AsksForRelease.applies_to(finding) { 1 } else { usize::MAX };
+        let settings =
+            finding.keys.iter().take(count).map(|key| setting(key, drops_prefix, client.client, flagged));
         sorted_unique(settings.map(|(key, text)| {
             let value = match text {
                 None => MistakenValue::Unset,
