@@ -5,6 +5,7 @@ mod library;
 mod limits;
 mod moves;
 mod order;
+mod own_release;
 mod unknown;
 
 use crate::project::{Project, failing};

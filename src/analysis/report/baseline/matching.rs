@@ -68,7 +68,8 @@ pub(super) fn match_findings(
                 let (entry, count) = &mut rest[*index];
                 covers_reach(entry)
                     && is_unchanged(entry, current, finding, (file, parsed))
-                    && try_decrement(count)
+                    // One entry at a shared line may stand for several services that now have a finding each.
+                    && (try_decrement(count) || (file != finding.file && !entry.reach.declared().is_empty()))
             })
         });
     }

@@ -7,7 +7,9 @@ use super::{
         merge_deployed_defaults, merge_duplicates, merge_inherited_from_workers, rendered_environment,
     },
     file_findings::{FileFindings, apply_file_settings},
-    places::{anchor_requirement, move_to_override, move_to_suppressing_file, relocate},
+    places::{
+        anchor_requirement, move_to_override, move_to_service_with_bug, move_to_suppressing_file, relocate,
+    },
 };
 #[cfg(feature = "tree-sitter")]
 use crate::engine::lint::load::settings_files;
@@ -285,6 +287,7 @@ fn move_to_their_files(mut findings: Vec<Finding>, inventory: &Inventory) -> Vec
         relocate(finding, inventory);
         move_to_suppressing_file(finding, inventory);
         move_to_override(finding, inventory);
+        move_to_service_with_bug(finding, inventory);
     }
 
     // The findings of the clients in code are now in the settings files that they load, and may supersede those there.

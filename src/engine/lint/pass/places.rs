@@ -5,8 +5,12 @@ use crate::{
         finding::{FileId, Finding, Related},
         suppress,
     },
-    base::source::{FileSpan, Span},
+    base::{
+        rule_id,
+        source::{FileSpan, Span},
+    },
     engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
+    input::client::ClientEntry,
 };
 
 /// Moves a finding, its related locations and its edits from the client's file to the files that they are in.
@@ -99,4 +103,24 @@ pub(super) fn move_to_override(finding: &mut Finding, inventory: &Inventory) {
     if place.gap.is_none() || !is_suppressed(finding) {
         finding.at = Some(source_of(file).at(place.span));
     }
+}
+
+/// Moves the finding about the default of 3.0.0 from a shared file to the service whose own release causes it, unless a
+/// comment suppresses it there. The shared line stays as a related place, where baselines find it.
+pub(super) fn move_to_service_with_bug(finding: &mut Finding, inventory: &Inventory) {
+    let files = &inventory.files;
+    if finding.rule != rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED {
+        return;
+    }
+    let client = finding.client.client(files);
+    let is_release_shared = files[finding.file].task.applied.clients.overlaps(finding.clients);
+    if client.declared().is_none() || is_release_shared || is_covered_by_comment(finding, files) {
+        return;
+    }
+    let Some(own) = client.entries().find(ClientEntry::is_in_own_file) else { return };
+
+    if let Some(at) = finding.at.replace(own.location()) {
+        finding.related.push(Related { file: finding.file, at, message: "also loaded".into() });
+    }
+    finding.file = finding.client.file;
 }
