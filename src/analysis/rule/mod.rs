@@ -59,9 +59,7 @@ pub(crate) use check::{add_profile, check_each_client, deduplicate};
 pub(crate) use client_check::check_client;
 pub use comment_check::{CommentCheck, suggest_rule};
 pub use definition::{Rule, RuleSet, rule, rules};
-#[cfg(feature = "system")]
-pub(crate) use engine_finding::bare_finding;
-pub(crate) use engine_finding::engine_finding;
+pub(crate) use engine_finding::{bare_finding, engine_finding};
 pub(crate) use evaluation::{Evaluation, Proof};
 pub use facts::{BrokerFacts, Fact};
 pub use group::check_together;
@@ -77,5 +75,5 @@ pub use target::File;
 pub(crate) use target::{CheckTarget, ClassifiedClient, ClientTarget, FileTarget};
 
 pub(crate) use policy::{
-    DowngradeReason, KeyInModule, calls_line_ignored, is_about_delivery, keys_assumed_absent,
+    DowngradeReason, KeyInModule, calls_line_ignored, is_about_delivery, keys_assumed_absent, retain_findings,
 };

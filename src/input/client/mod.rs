@@ -65,7 +65,7 @@ pub(crate) use setting::{
     SettingLocation,
 };
 pub(crate) use sink::{ExactlyOnceSink, JobLimits, Period, TransactionalIdPrefix};
-pub(crate) use stack::LayeredClient;
+pub(crate) use stack::{LayeredClient, OverlaidValue};
 pub(crate) use types::Bases;
 pub use types::{Client, ParsedFile};
 pub(crate) use unread_source::UnreadSource;

@@ -66,6 +66,7 @@ pub(crate) struct LayeredClient {
     pub(crate) is_unused: bool,
     /// Whether the client is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
+    pub(crate) overlaid: Vec<OverlaidValue>,
     pub(crate) caveats: Vec<Caveat>,
     pub(crate) overrides: Vec<Override>,
     /// The strategy that fixes use to add a key. `None` if keys cannot be added.
@@ -80,6 +81,15 @@ pub(crate) struct LayeredClient {
     pub(crate) application: ApplicationFacts,
     pub(crate) deployment: DeploymentFacts,
     pub(crate) commits: CommitFacts,
+}
+
+/// A value that an overlay gives to a client of the file below it, if code loads both.
+#[derive(Clone, Debug)]
+pub(crate) struct OverlaidValue {
+    /// One of that client's values in its own file.
+    pub(crate) beside: Span,
+    pub(crate) key: &'static str,
+    pub(crate) value: String,
 }
 
 impl LayeredClient {
@@ -136,6 +146,7 @@ impl LayeredClient {
             is_test: false,
             is_unused: false,
             has_started: false,
+            overlaid: Vec::new(),
             caveats: Vec::new(),
             overrides: Vec::new(),
             insertion: None,
@@ -246,7 +257,12 @@ impl LayeredClient {
     /// Whether a source that the client is known to load may set `key`. An override is not known to reach the client,
     /// so it excuses no missing setting. Nor does a file that lacks the key.
     pub(crate) fn may_load(&self, key: &str) -> bool {
-        self.overriding_layers(key).flat_map(|layer| &layer.open).any(|source| {
+        self.sources_that_may_set(key).next().is_some()
+    }
+
+    /// Returns the sources for which [`Self::may_load`] holds.
+    pub(crate) fn sources_that_may_set(&self, key: &str) -> impl Iterator<Item = &UnreadSource> {
+        self.overriding_layers(key).flat_map(|layer| &layer.open).filter(move |source| {
             let may_have_key =
                 source.written_keys.as_ref().is_none_or(|keys| keys.iter().any(|name| name == key));
             !source.is_override && may_have_key

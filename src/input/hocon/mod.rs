@@ -21,7 +21,7 @@ use crate::{
     base::{sort::group_by_key, source::Source, stage::is_stage, version::VersionSet},
     input::{
         assembly::Files,
-        client::{ClientLayer, Inference, LayerSetting, LayeredClient},
+        client::{ClientLayer, Inference, LayerSetting, LayeredClient, OverlaidValue},
         container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
         document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Syntax},
     },
@@ -73,8 +73,13 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
         client_prefixes(&config).map(|prefix| read_client(&config, prefix, &expanded)).collect();
 
     let has_custom_map = parts.iter().any(|part| part.inference.is_some());
-    let is_overlaid = || has_custom_map && !has_hocon_name && has_overlay(&path, &config, files);
-    if stem.contains("default") || is_overlaid() {
+    let has_defaults = stem.contains("default");
+    let overlaid = if has_custom_map && !has_hocon_name {
+        overlaid_values(&path, &config, has_defaults, files)
+    } else {
+        Vec::new()
+    };
+    if has_defaults || !overlaid.is_empty() {
         for part in parts.iter_mut().filter(|part| part.inference.is_some()) {
             part.inference = Some(Inference::DefaultsFile);
         }
@@ -105,20 +110,24 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     let mut deployment =
         Contents { parts, whole, comments: file.comments }.assemble_read_only(source, Syntax::Json);
     add_unresolved_include_layer(&mut deployment.clients, &expanded, source);
+    for client in &mut deployment.clients {
+        client.overlaid.clone_from(&overlaid);
+    }
     Some(deployment.with_gaps(gaps))
 }
 
-/// Whether another file in the same directory is an overlay for `path`.
+/// Returns the delivery settings that the overlays in the same directory give to the clients of `path`.
 ///
 /// An overlay replaces a delivery setting of `path` and has no client of its own, so it only has an effect if code
 /// stacks it on top. A file that is named after a stage does not count, because it leaves the other stages unchanged.
-fn has_overlay(path: &Path, config: &HoconConfig<'_>, files: &Files) -> bool {
-    let replaces = |name: &str| {
-        DeliveryUse::Decisive.keys().any(|key| name.ends_with(key))
-            && config.children("").any(|(assigned, _)| assigned == name)
-    };
-
-    files.list(path.parent().unwrap_or(path)).iter().any(|entry| {
+fn overlaid_values(
+    path: &Path,
+    config: &HoconConfig<'_>,
+    has_defaults: bool,
+    files: &Files,
+) -> Vec<OverlaidValue> {
+    let mut overlaid = Vec::new();
+    for entry in files.list(path.parent().unwrap_or(path)).iter() {
         let is_candidate = has_hocon_extension(&entry.path)
             && entry.path != path
             && !entry
@@ -126,17 +135,36 @@ fn has_overlay(path: &Path, config: &HoconConfig<'_>, files: &Files) -> bool {
                 .split(['.', '-', '_'])
                 .any(|word| is_stage(word) || word == "reference" || word.starts_with("default"));
         if !is_candidate {
-            return false;
+            continue;
         }
 
-        let source = files.scan(&entry.path).ok();
-        let file =
-            source.filter(|source| !may_have_includes(source)).and_then(|source| parse_file(&source).ok());
-        file.is_some_and(|file| {
-            file.assignments.iter().any(|assignment| replaces(&assignment.key))
-                && client_prefixes(&HoconConfig::new(&file.assignments)).next().is_none()
-        })
-    })
+        let Some(source) = files.scan(&entry.path).ok().filter(|source| !may_have_includes(source)) else {
+            continue;
+        };
+        let Ok(file) = parse_file(&source) else { continue };
+        let replaced = file.assignments.iter().filter_map(|assignment| {
+            let key = DeliveryUse::Decisive.keys().find(|key| assignment.path.ends_with(key))?;
+            // Above a file of defaults, an overlay may also add a key.
+            let mut own = config.children(assignment.path.strip_suffix(key)?);
+            let (_, own) =
+                own.find(|(name, _)| *name == key || (has_defaults && KeyId::named(name).is_some()))?;
+            let value = source.text(assignment.value_span).trim_matches('"').to_owned();
+            Some(OverlaidValue { beside: own.last()?.value_span, key, value })
+        });
+        let replaced: Vec<_> = replaced.collect();
+        // Above a file of defaults, only an address makes an object a client of its own.
+        let has_own_client = || {
+            if has_defaults {
+                file.assignments.iter().any(|assignment| assignment.path.ends_with("bootstrap.servers"))
+            } else {
+                client_prefixes(&HoconConfig::new(&file.assignments)).next().is_some()
+            }
+        };
+        if !replaced.is_empty() && !has_own_client() {
+            overlaid.extend(replaced);
+        }
+    }
+    overlaid
 }
 
 /// Marks the settings before the last unresolved include as possibly overridden, by moving the later settings

@@ -89,6 +89,10 @@ fn hocon_file_below_an_overlay_holds_defaults() {
     // A stage's file does not change the other stages.
     let staged = Project::repository(&[base, ("src/main/resources/dev.conf", overlay)]);
     staged.run_line("check").assert_status(1);
+
+    // An overlay with another weak value cures nothing.
+    let weak = Project::repository(&[base, ("src/main/resources/policy.conf", "feed.producer.acks = 0\n")]);
+    assert!(weak.run_line("check").out.contains("warning[idempotence-silently-off]"));
 }
 
 #[test]

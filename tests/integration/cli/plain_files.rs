@@ -225,8 +225,8 @@ fn a_row_that_fails_to_start_names_the_line_that_stops_it() {
 }
 
 #[test]
-fn an_info_is_shown_if_it_explains_why_a_client_fails_to_start() {
+fn a_failure_on_the_assumed_release_does_not_hide_a_main_check() {
     let project = project_with_clients(&[("producer", "acks=1\nmax.in.flight.requests.per.connection=6")]);
-    let cause = "info[idempotence-above-five-in-flight]";
+    let cause = "warning[idempotence-above-five-in-flight]";
     assert_prints(&project, "--fail-on error", 0, &[cause, "fails to start on the assumed release"]);
 }

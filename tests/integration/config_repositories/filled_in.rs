@@ -115,14 +115,14 @@ fn a_map_with_kafkas_names_gets_the_main_checks() {
 }
 
 #[test]
-fn an_include_hides_a_missing_key_only_if_it_may_have_it() {
+fn an_include_hides_a_missing_key_only_if_it_is_seen_to_have_it() {
     let reader =
         ("consumer.properties", "include=a.properties\ngroup.id=g\nisolation.level=read_committed\n");
     for (included, expected) in [
         (("a.properties", "bootstrap.servers=k:9092\n"), &[AUTO_COMMIT][..]),
         (("a.properties", "enable.auto.commit=false\n"), &[]),
-        (("a.properties", "include=b.properties\n"), &[]),
-        (("other.txt", ""), &[]),
+        (("a.properties", "include=b.properties\n"), &[AUTO_COMMIT]),
+        (("other.txt", ""), &[AUTO_COMMIT]),
     ] {
         assert_eq!(rules(&[reader, included]), expected, "{included:?}");
     }

@@ -92,11 +92,15 @@ fn each_check_fires_in_each_spelling_and_its_help_ends_it() {
 }
 
 #[test]
-fn a_key_that_the_application_may_set_is_an_info() {
-    for (name, text) in [
-        ("application.properties", "@group-id=a\n@isolation.level=read_committed\n@auto-commit=false\n"),
-        ("kafka.properties", "@group-id=a\n@isolation-level=READ_COMMITTED\n"),
-        ("kafka.properties", "@bootstrap.servers=k:9092\n@isolation.level=read_committed\n"),
+fn a_missing_key_is_an_info_only_if_the_application_has_its_own_switch_for_it() {
+    for (name, text, severity) in [
+        (
+            "application.properties",
+            "@group-id=a\n@isolation.level=read_committed\n@auto-commit=false\n",
+            "info",
+        ),
+        ("kafka.properties", "@group-id=a\n@isolation-level=READ_COMMITTED\n", "warning"),
+        ("kafka.properties", "@bootstrap.servers=k:9092\n@isolation.level=read_committed\n", "warning"),
     ] {
         let report = Project::with(&[
             ("ackward.toml", "client = '3.9.1'"),
@@ -107,6 +111,6 @@ fn a_key_that_the_application_may_set_is_an_info() {
             .iter()
             .map(|one| one["severity"].as_str().unwrap())
             .collect();
-        assert_eq!(found, ["info"], "{text}");
+        assert_eq!(found, [severity], "{text}");
     }
 }

@@ -4,7 +4,9 @@ use super::{BUG, RELIES_ON_DEFAULT, UNKNOWN, gradle, pom, rules};
 use crate::project::{Project, unwrapped};
 
 #[test]
-fn only_an_observed_producer_that_relies_on_the_default_needs_a_release() {
+fn only_a_producer_that_relies_on_the_default_needs_a_release() {
+    const OLD_PARTITIONER: &str =
+        "partitioner.class=org.apache.kafka.clients.producer.internals.DefaultPartitioner\n";
     let spring = "spring.kafka.producer.acks=all\n";
     let streams = "application.id=orders\nbootstrap.servers=kafka:9092\n";
     for (name, text, is_asked) in [
@@ -17,7 +19,8 @@ fn only_an_observed_producer_that_relies_on_the_default_needs_a_release() {
         ("producer.properties", format!("{RELIES_ON_DEFAULT}linger.ms=later\n"), false),
         ("producer.properties", "metadata.broker.list=kafka:9092\nproducer.type=sync\n".into(), false),
         ("src/test/resources/producer.properties", RELIES_ON_DEFAULT.into(), false),
-        ("orders.properties", "shop.kafka.bootstrap.servers=kafka:9092\nshop.kafka.acks=all\n".into(), false),
+        ("orders.properties", "shop.kafka.bootstrap.servers=kafka:9092\nshop.kafka.acks=all\n".into(), true),
+        ("producer.properties", format!("{RELIES_ON_DEFAULT}{OLD_PARTITIONER}"), true),
         ("application.properties", spring.into(), true),
         ("application.properties", format!("{spring}spring.config.import=vault://\n"), true),
         ("application.properties", format!("{spring}spring.kafka.producer.transaction-id-prefix=a\n"), false),
@@ -74,10 +77,14 @@ fn a_range_that_the_user_names_is_in_use() {
 }
 
 #[test]
-fn a_vendors_version_is_a_range_wherever_it_is_named() {
+fn a_partial_or_a_vendors_version_is_a_range_wherever_it_is_named() {
     let project = Project::repository(&[("producer.properties", RELIES_ON_DEFAULT)]);
-    assert_eq!(rules(&project, "check --client 7.0.1-ccs"), [UNKNOWN]);
-    for client in ["7.6.1-ccs", "3.0"] {
+    for client in ["7.0.1-ccs", "3.0", "3.1", "3"] {
+        assert_eq!(rules(&project, &format!("check --client {client}")), [UNKNOWN], "{client}");
+    }
+    let out = unwrapped(&project.run_line("check --client 3").out);
+    assert!(out.contains("as a range, and 3.0.0 is not idempotent"), "{out}");
+    for client in ["7.6.1-ccs", "3.9", "3.9.3"] {
         project.run_line(&format!("check --client {client}")).assert_status(0);
     }
 }
@@ -136,6 +143,31 @@ fn text_and_markdown_ask_once_and_call_no_producer_idempotent() {
     assert!(out.contains("Checked 3 producers (with unknown idempotence)"), "{out}");
     assert_eq!(out.matches("--client").count(), 1, "{out}");
     assert_eq!(project.json("guarantees")["clients"][0]["guarantees"]["idempotent"], true);
+    assert!(project.run_line("guarantees").out.contains("3 producers, 0 idempotent"));
+    assert!(project.run_line("guarantees --client 3.9.1").out.contains("3 producers, 3 idempotent"));
+}
+
+#[test]
+fn a_comparison_of_releases_reads_a_partial_version_as_its_newest_patch() {
+    let project = Project::repository(&[
+        ("ackward.toml", "client = '3.0'\n"),
+        ("producer.properties", RELIES_ON_DEFAULT),
+    ]);
+    for arguments in ["--from 3.0 --to 2.8.2", "--to 2.8.2"] {
+        let run = project.run_line(&format!("upgrade {arguments}"));
+        assert!(run.status == 1 && run.out.contains("from kafka-clients 3.0.2"), "{}", run.out);
+    }
+}
+
+#[test]
+fn the_question_counts_producers_as_the_summary_does_and_names_no_profile() {
+    let text = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=all\n";
+    let project = Project::repository(&[("application.properties", "server.port=8080\n")]);
+    for name in ["loans-dev", "loans-prod", "fees-dev", "fees-prod"] {
+        project.write(&format!("{name}.properties"), text);
+    }
+    let out = unwrapped(&project.run_line("check").out);
+    assert!(out.contains("by default (2 producers)") && out.contains("Checked 2 producers"), "{out}");
 }
 
 #[test]
@@ -149,8 +181,11 @@ fn the_hook_blocks_only_the_change_that_creates_the_dependence() {
     assert_eq!(rules(&project, "check --diff-base HEAD"), [UNKNOWN]);
 
     project.commit();
-    project.write("producer.properties", format!("{RELIES_ON_DEFAULT}linger.ms=5\n"));
-    project.run_line("check --diff-base HEAD").assert_status(0);
+    for line in ["linger.ms=5", "retries=3", "retries=10", "max.in.flight.requests.per.connection=2", ""] {
+        project.write("producer.properties", format!("{RELIES_ON_DEFAULT}{line}\n"));
+        project.run_line("check --diff-base HEAD").assert_status(0);
+        project.commit();
+    }
 }
 
 #[test]

@@ -89,10 +89,29 @@ fn finding_is_downgraded_if_a_custom_key_may_supply_the_missing_setting() {
 }
 
 #[test]
-fn finding_in_a_hocon_defaults_file_is_downgraded() {
+fn the_name_of_a_hocon_defaults_file_does_not_hide_a_main_check() {
     let text = "consumer {\n  bootstrap.servers = \"b:9092\"\n  group.id = g\n  isolation.level = read_committed\n  enable.auto.commit = true\n}\n";
-    for (name, severity) in [("bus.conf", "warning"), ("bus-defaults.conf", "info")] {
+    for name in ["bus.conf", "bus-defaults.conf"] {
         let rows = findings(&[(name, text)], "--client 3.9.1");
+        assert_eq!(rows, ["warning inferred read-committed-with-auto-commit"]);
+    }
+
+    let without_key = text.replace("  enable.auto.commit = true\n", "");
+    for (object, value, is_reported) in
+        [("consumer", false, false), ("consumer", true, true), ("other", false, true)]
+    {
+        let overlay = format!("{object}.enable.auto.commit = {value}\n");
+        let rows =
+            findings(&[("defaults.conf", &without_key), ("application.conf", &overlay)], "--client 3.9.1");
+        assert_eq!(rows.iter().any(|row| row.starts_with("warning")), is_reported, "{overlay}: {rows:?}");
+    }
+
+    // Only a file that is seen to replace the value does, unless it has a client of its own.
+    for (address, severity) in [("", "info"), ("bootstrap.servers = \"c:9092\"\n", "warning")] {
+        let locked = format!(
+            "consumer {{\n{address}isolation.level = read_committed\nenable.auto.commit = false\n}}\n"
+        );
+        let rows = findings(&[("bus-defaults.conf", text), ("bus-locked.conf", &locked)], "--client 3.9.1");
         assert_eq!(rows, [format!("{severity} inferred read-committed-with-auto-commit")]);
     }
 }

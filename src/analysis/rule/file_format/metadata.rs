@@ -49,6 +49,8 @@ impl RuleGroup {
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum PolicyFlag {
+    /// The rule is one of the four main checks. Only the reasons on a closed list can drop it or make it an info.
+    MainCheck,
     /// The rule is reported at full severity however short the file is, even if it depends on a default.
     Essential,
     /// The rule compares the client's release with the brokers', so it needs a known release but no setting.
@@ -69,7 +71,7 @@ pub(crate) enum PolicyFlag {
     RemovedSetting,
     /// The rule treats a framework's settings like the user's, as with Flink's transactional id and timeout.
     FrameworkDefaults,
-    /// The rule asks for the client's release. It judges the settings as written, and only those of an observed client.
+    /// The rule asks for the client's release.
     AsksForRelease,
     /// The rule is about text that was not parsed as a setting.
     UnparsedSetting,

@@ -25,7 +25,10 @@ use crate::{
             TRANSACTIONAL_ID,
         },
     },
-    model::effective::{Era, Reason},
+    model::{
+        effective::{Effective, Era, Reason},
+        resolve::ResolvedClient,
+    },
 };
 
 /// Reports `acks=0` or `acks=1` as disabling idempotence. The rule's file has the conditions, and a label and a help
@@ -113,7 +116,6 @@ pub(super) fn check_unknown_release(cx: &ClientContext<'_>) -> Option<ClientProb
     let is_assigned = |key| producer.setting(key).is_some_and(|setting| setting.by.is_some());
     if !is_release_in_doubt(cx)
         || cx.own.file.is_scala
-        || producer.refusals.iter().any(|refusal| refusal.certain)
         || has_disabling_setting(cx)
         || is_assigned(ENABLE_IDEMPOTENCE)
         || is_assigned(TRANSACTIONAL_ID)
@@ -122,13 +124,36 @@ pub(super) fn check_unknown_release(cx: &ClientContext<'_>) -> Option<ClientProb
     }
 
     let problem = problem_of_default(cx);
+    if fails_to_start(producer) {
+        return starts_without_idempotence_by_bug(cx).then_some(problem);
+    }
     match producer.guarantees.idempotent {
         Some(true) => Some(problem),
         Some(false) if Era::of(producer.version) == Era::DefaultNotApplied => {
-            Some(problem.variant(Variant::Several).arg(Argument::Release, producer.version.to_string()))
+            // A range may have both releases with the bug. One text lets their findings merge.
+            let oldest = cx
+                .own
+                .file
+                .releases_in_doubt
+                .iter()
+                .find(|release| Era::of(*release) == Era::DefaultNotApplied)?;
+            Some(problem.variant(Variant::Several).arg(Argument::Release, oldest.to_string()))
         }
         _ => None,
     }
+}
+
+fn fails_to_start(client: &Effective<'_>) -> bool {
+    client.refusals.iter().any(|refusal| refusal.certain)
+}
+
+/// Whether the producer starts on 3.0.0, and is not idempotent there. Its settings may be too old for the assumed release.
+fn starts_without_idempotence_by_bug(cx: &ClientContext<'_>) -> bool {
+    let has_bug = |client: &ResolvedClient<'_>| {
+        !fails_to_start(&client.effective) && client.effective.guarantees.idempotent == Some(false)
+    };
+    let configs = cx.own.file.configs();
+    configs.iter().any(|config| config.resolve_known_settings(None, release!("3.0.0")).iter().any(has_bug))
 }
 
 fn is_release_in_doubt(cx: &ClientContext<'_>) -> bool {

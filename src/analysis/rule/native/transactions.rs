@@ -27,7 +27,6 @@ pub(super) const MIN_ISR_CAPPED_SINCE: Version = release!("3.7.0");
 pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let client = cx.own.effective;
     let setting = client.setting(key::ENABLE_AUTO_COMMIT)?;
-    let is_prefixed = cx.own.file.is_prefixed();
     let awaits_group = setting.by.is_none()
         && cx.own.file.completeness != Completeness::Complete
         && !cx.own.file.client.layered().is_some_and(|client| client.code.has_all_keys)
@@ -38,11 +37,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
         client.value(property::ENABLE_AUTO_OFFSET_STORE).is_none_or(|stores| *stores == Value::Boolean(true));
     ((commits || awaits_group) && stores).then(|| {
         let problem = ClientProblem::new([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]);
-        if commits {
-            return problem;
-        }
-        // An application with a prefix of its own, such as Druid, may manage offsets without a group.
-        problem.variant(Variant::NoGroup).grade_if(is_prefixed, Severity::Info, Outcome::WeakerGuarantee)
+        if commits { problem } else { problem.variant(Variant::NoGroup) }
     })
 }
 

@@ -2,7 +2,10 @@
 
 use std::collections::HashMap;
 
-use super::keys::{absent_keys, entry, tested_keys};
+use super::{
+    action::retain_findings,
+    keys::{absent_keys, entry, tested_keys},
+};
 use crate::{
     analysis::{
         finding::{Finding, Outcome, Severity},
@@ -57,7 +60,7 @@ pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, client: 
     if causes.is_empty() {
         return;
     }
-    findings.retain(|finding| {
+    retain_findings(findings, |finding| {
         // A rule's conditions may hold whatever the key's value is, so only an info is dropped for them.
         let tested = tested_keys(finding)
             .filter(|key| finding.severity == Severity::Info && entry(client, key.name()).is_none());

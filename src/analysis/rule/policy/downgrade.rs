@@ -1,5 +1,6 @@
 //! Lowers a finding for a reason outside its client's settings.
 
+use super::{action::Ground, downgrade_reason::DowngradeReason};
 use crate::{
     analysis::{
         finding::{Advice, Clause, Finding, Message, Outcome, Severity},
@@ -9,58 +10,20 @@ use crate::{
         text,
         version::{Version, VersionSet},
     },
-    input::client::EvidenceLevel,
 };
 
-/// A reason to lower a finding's severity, based on context outside the client's settings.
-#[derive(Clone, Copy)]
-pub(crate) enum DowngradeReason<'a> {
-    /// The client was checked against the brokers in its file, but may connect to others.
-    OtherBrokers,
-    /// The release is a guess, and the setting suggests an older one.
-    RemovedSetting,
-    /// The release is a guess, and this equally likely release accepts the settings.
-    AcceptedBy(Version),
-    /// The release is a guess, and this other release does not have the error. The message describes the problem
-    /// that the settings cause there instead, if any.
-    NoErrorOn(Version, Option<&'a Message>),
-    /// The client's release is newer than any known one, so it may have a key that is unknown here.
-    NewerRelease,
-    /// A source file may set the missing key.
-    SetInCode { key: &'a str, path: &'a str },
-    /// Source code names the ignored key, and may read it.
-    KeyInCode,
-    /// A file of the project gives the JVM a login.
-    LoginInFile { path: &'a str },
-    /// The workloads that run the client set the security protocol. This is the manifest of one.
-    ProtocolInWorkload { path: &'a str },
-    /// The security protocol is only the fallback of a variable, which a deployment may set.
-    ProtocolIsFallback,
-    /// Only a start without a profile lacks the setting, and this profile for production supplies it.
-    SetInProduction { profile: &'a str },
-    /// The limits that a pause reaches are only assumed, or those of a consumer that may not be the input.
-    UncertainLimit,
-    /// A fragment does not have the finding if it is loaded after its bases.
-    OnlyWithoutBases,
-    /// The finding rests on a setting that the client is not known to get.
-    SecondReading,
-}
-
 impl Finding {
-    /// Whether this asks for a release although the client is in doubt too, so that an answer would settle nothing.
+    /// Whether this asks for a release although a reason on the closed list would hide the answer.
     pub(crate) fn is_needless_question(&self) -> bool {
-        let is_lowered_to_info = self.lowered.is_some() && self.severity == Severity::Info;
         PolicyFlag::AsksForRelease.applies_to(self)
-            && (self.evidence != EvidenceLevel::Observed || is_lowered_to_info)
+            && self.lowered.is_some()
+            && self.severity == Severity::Info
     }
 
     /// Caps the severity according to `reason` and, for most reasons, explains it in the message or the help.
     pub(crate) fn downgrade(&mut self, reason: DowngradeReason<'_>) {
         let (highest, cause) = reason.severity_limit(self);
-        if self.severity > highest {
-            self.severity = highest;
-            self.lowered = Some(cause);
-        }
+        self.lower(highest, cause, Ground::of_project(reason));
 
         // The edit is right only on the guessed release, and may break the client on the real one.
         if matches!(reason, DowngradeReason::AcceptedBy(_) | DowngradeReason::RemovedSetting) {
@@ -109,6 +72,7 @@ impl Finding {
             DowngradeReason::OtherBrokers
             | DowngradeReason::RemovedSetting
             | DowngradeReason::KeyInCode
+            | DowngradeReason::OtherLibrary
             | DowngradeReason::UncertainLimit => {}
         }
     }
@@ -154,6 +118,7 @@ impl DowngradeReason<'_> {
             Self::SetInProduction { .. } => (Severity::Info, "a production profile has the setting"),
             Self::OnlyWithoutBases => (Severity::Info, "a file that may be loaded first ends the finding"),
             Self::SecondReading => (Severity::Warning, "the client may not get these settings"),
+            Self::OtherLibrary => (Severity::Info, "the project names only another library"),
             Self::UncertainLimit => (Severity::Info, "the client is not known to have these limits"),
         }
     }

@@ -7,7 +7,7 @@ use crate::{
         rule::{Rule, definition::PolicyFlag, input::RuleInput, native::intended_key},
     },
     base::{rule_id, text::join_and},
-    input::client::{ClientEntry, ClientLibrary, EvidenceLevel, Inference},
+    input::client::{ClientEntry, ClientLibrary, EvidenceLevel, Inference, UnreadSource},
     kafka::{DeliveryUse, KeyId, Role},
 };
 
@@ -20,25 +20,24 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
 
     let has_overridable_entry = || {
         !is_about_a_name(input, finding)
-            && !holds_as_written(input, finding)
             && client.is_some_and(|client| {
                 entries(finding, input.client).any(|entry| client.may_override(entry.key))
             })
     };
-    let relies_on_unset_key =
-        || PolicyFlag::SingleCause.applies_to(finding) && assumes_overridable_key_is_unset(input, finding);
+    // If only the module is missing, the finding gets a condition and an unsafe fix instead.
+    let relies_on_unset_key = || {
+        stays_below_open_layer(finding)
+            && !client.is_some_and(|client| client.application.lacks_only_module)
+            && assumes_overridable_key_is_unset(input, finding)
+    };
     inference_for_finding(input, finding)
         .or_else(|| (has_overridable_entry() || relies_on_unset_key()).then_some(Inference::OpenLayer))
         .map_or(EvidenceLevel::Observed, EvidenceLevel::Inferred)
 }
 
-/// Whether a finding judges the settings as written, and only sources outside the repository may override them.
-fn holds_as_written(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    PolicyFlag::AsksForRelease.applies_to(finding)
-        && input
-            .client
-            .layered()
-            .is_some_and(|client| client.unread_sources().all(|source| source.is_outside))
+/// Whether a finding can be reported although an open layer may set a key that it assumes is absent.
+pub(super) fn stays_below_open_layer(finding: &Finding) -> bool {
+    PolicyFlag::SingleCause.applies_to(finding) || PolicyFlag::MainCheck.applies_to(finding)
 }
 
 /// Whether a finding is about a name that the client never reads. It stays wrong whatever else is set.
@@ -57,13 +56,19 @@ fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
 /// Whether a finding assumes that a key is unset, although a configuration source that ackward cannot read
 /// may set it.
 pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    assumes_key_is_unset(input, finding, |_| true)
+}
+
+/// Like [`assumes_overridable_key_is_unset`], for only the sources that `counts` selects.
+pub(super) fn assumes_key_is_unset(
+    input: &RuleInput<'_>,
+    finding: &Finding,
+    counts: impl Fn(&UnreadSource) -> bool,
+) -> bool {
     let Some(client) = input.client.layered() else { return false };
     // A poll interval that is too short for any session is reported without the session's key.
     let needs_no_other_key = finding.rule == rule_id::POLL_INTERVAL_BELOW_SESSION && finding.keys.len() == 1;
-    if needs_no_other_key
-        || PolicyFlag::UnparsedSetting.applies_to(finding)
-        || holds_as_written(input, finding)
-    {
+    if needs_no_other_key || PolicyFlag::UnparsedSetting.applies_to(finding) {
         return false;
     }
     if (client.application.lacks_own_files || client.assumes_no_other_settings)
@@ -75,8 +80,9 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
     let is_client_key = |name: &&str| {
         KeyId::named(name).zip(input.role.client()).is_none_or(|(key, role)| key.is_known_to(role))
     };
-    absent_keys(finding, input.client).filter(is_client_key).any(|key| client.may_load(key))
-        || tested_keys(finding).any(|key| !input.sets_key(key) && client.may_load(key.name()))
+    let may_load = |key: &str| client.sources_that_may_set(key).any(&counts);
+    absent_keys(finding, input.client).filter(is_client_key).any(may_load)
+        || tested_keys(finding).any(|key| !input.sets_key(key) && may_load(key.name()))
 }
 
 /// Qualifies a finding whose client belongs to a module that was not read.

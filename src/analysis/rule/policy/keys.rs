@@ -122,3 +122,10 @@ pub(super) fn is_about_client_behaviour(finding: &Finding) -> bool {
         !matches!(rule.predicate, Predicate::Native(NativeRule::File(_) | NativeRule::Suppression(_)))
     })
 }
+
+/// Whether a finding is still valid if parsing stopped at a syntax error. A key that seems to be missing may
+/// come after the error.
+pub(in crate::analysis::rule) fn survives_syntax_error(finding: &Finding, client: &Client) -> bool {
+    PolicyFlag::UnparsedSetting.applies_to(finding)
+        || finding.keys.iter().all(|key| entry(client, key).is_some())
+}

@@ -2,7 +2,7 @@
 //!
 //! Rules assume that they see the whole configuration of a known client. The policy corrects for everything
 //! that makes this uncertain. The engine lowers a finding only through a `DowngradeReason`. A rule opts in to special treatment with
-//! `policy` in its file.
+//! `policy` in its file. No reason in this file can hide a main check; `main_checks` has those that can.
 //!
 //! | evidence | findings about delivery | other findings | fixes |
 //! |---|---|---|---|
@@ -10,48 +10,35 @@
 //! | inferred | at most a warning | info | no |
 //! | test | info | info | no |
 
+mod action;
 mod anchor;
 mod consequences;
 mod downgrade;
+mod downgrade_reason;
 mod evidence;
 mod ignored_keys;
 mod keys;
+mod main_checks;
 mod module_text;
 mod profiles;
 mod reasons;
 
+use self::action::{Action, Ground};
+pub(super) use self::keys::survives_syntax_error;
 pub(crate) use self::{
-    downgrade::DowngradeReason, evidence::is_about_delivery, ignored_keys::calls_line_ignored,
-    keys::keys_assumed_absent, module_text::KeyInModule,
+    action::retain_findings, downgrade_reason::DowngradeReason, evidence::is_about_delivery,
+    ignored_keys::calls_line_ignored, keys::keys_assumed_absent, module_text::KeyInModule,
 };
 pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
-use super::{definition::PolicyFlag, input::RuleInput, options::Options, steps::effective_corrections};
+use super::{input::RuleInput, options::Options, steps::effective_corrections};
 use crate::{
-    analysis::finding::{Advice, Clause, Finding, Outcome, Severity},
-    input::client::{Client, EvidenceLevel, Inference},
+    analysis::finding::{Finding, Outcome, Severity},
+    input::client::{EvidenceLevel, Inference},
     kafka::Role,
 };
 
 /// A predicate that decides whether to drop or downgrade a finding.
 type Reason = fn(&RuleInput<'_>, &Finding) -> bool;
-
-/// The policy's action on a finding. One that lowers the severity has the reason that `-v` prints.
-#[derive(Clone, Copy)]
-enum Action {
-    Drop,
-    /// Drops the finding unless the project sets a severity for its rule.
-    DropByDefault,
-    /// Caps the severity at warning.
-    Warning(&'static str),
-    Info(&'static str),
-    RemoveFix,
-    /// Replaces the help and removes the fix, because following them could do harm.
-    Advise(&'static str),
-    /// Adds the cost of following the help to it.
-    Caution(&'static str),
-    /// Lowers the severity by one step.
-    Lower(&'static str),
-}
 
 /// The conditions for dropping or downgrading a finding based on its file's contents, each with its action.
 const FILE_POLICY: &[(Reason, Action)] = &[
@@ -116,15 +103,14 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
 
 /// Applies the policy to the findings of one client, or of one file that several clients share.
 pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: &Options) -> Vec<Finding> {
+    main_checks::apply_closed_list(&mut findings, input, options);
     apply_actions(FILE_POLICY, &mut findings, input, options);
     for finding in &mut findings {
         defer_task_failure(finding);
     }
     apply_actions(CLIENT_POLICY, &mut findings, input, options);
 
-    if !findings.is_empty() && input.client.has_parse_error() {
-        findings.retain(|finding| survives_syntax_error(finding, input.client));
-    }
+    retain_findings(&mut findings, |finding| !reasons::key_may_follow_syntax_error(input, finding));
     consequences::drop_caused_by_misnamed_keys(&mut findings, input.client);
 
     for finding in &mut findings {
@@ -150,7 +136,7 @@ pub(super) fn apply_to_pair(
 
     for finding in &mut findings {
         if reasons::pair_uses_different_topics(subject, other, finding) {
-            Action::Info("the clients use different topics").perform(finding, options);
+            Action::Info("the clients use different topics").perform(finding, Ground::Unlisted, options);
         }
     }
     apply_actions(CLIENT_POLICY, &mut findings, subject, options);
@@ -211,13 +197,6 @@ pub(super) fn intersect_with_java_findings(findings: &mut Vec<Finding>, as_java:
     });
 }
 
-/// Whether a finding is still valid if parsing stopped at a syntax error. A key that seems to be missing may
-/// come after the error.
-pub(super) fn survives_syntax_error(finding: &Finding, client: &Client) -> bool {
-    PolicyFlag::UnparsedSetting.applies_to(finding)
-        || finding.keys.iter().all(|key| keys::entry(client, key).is_some())
-}
-
 /// Changes a start-up failure to `FailsLater` if it affects only clients created for tasks, because the
 /// framework itself still starts.
 fn defer_task_failure(finding: &mut Finding) {
@@ -241,9 +220,6 @@ fn finalize(
 
     // Limit the severity and the fix to what the evidence supports.
     let highest = evidence::highest_severity(evidence, finding);
-    if finding.severity > highest {
-        finding.lowered = Some(evidence::describe_doubt(evidence));
-    }
     // This note depends on the fix, so it is made before the fix may be removed.
     let restored = keys::describe_restored_line(finding, input.client);
     let is_observed = evidence == EvidenceLevel::Observed;
@@ -251,12 +227,11 @@ fn finalize(
     if !is_observed {
         finding.fix = None;
     }
-    finding.severity = finding.severity.min(highest);
+    finding.lower(highest, evidence::describe_doubt(evidence), Ground::of_evidence(evidence));
 
     // Tell the user what is uncertain.
     let doubt = match client_evidence {
-        EvidenceLevel::Inferred(Inference::OpenLayer) => PolicyFlag::SingleCause
-            .applies_to(finding)
+        EvidenceLevel::Inferred(Inference::OpenLayer) => evidence::stays_below_open_layer(finding)
             .then(|| "settings that were not read may override this".to_owned()),
         // One role would hide the file's other client.
         EvidenceLevel::Inferred(_) if input.role == Role::Shared && !input.is_undecided => None,
@@ -292,38 +267,8 @@ fn apply_actions(
     options: &Options,
 ) {
     findings.retain_mut(|finding| {
-        policy.iter().all(|(reason, action)| !reason(input, finding) || action.perform(finding, options))
+        policy.iter().all(|(reason, action)| {
+            !reason(input, finding) || action.perform(finding, Ground::Unlisted, options)
+        })
     });
-}
-
-impl Action {
-    /// Applies this action to a finding, and returns whether the finding is kept.
-    fn perform(self, finding: &mut Finding, options: &Options) -> bool {
-        let (highest, reason) = match self {
-            Self::Drop => return false,
-            Self::RemoveFix => {
-                finding.fix = None;
-                return true;
-            }
-            Self::Advise(help) => {
-                finding.fix = None;
-                finding.advice = Advice::new(help);
-                return true;
-            }
-            Self::Caution(cost) => {
-                finding.advise(Clause::Caution(cost.into()));
-                return true;
-            }
-            Self::DropByDefault => return options.reports_in_snippets(finding),
-            Self::Warning(reason) => (Severity::Warning, reason),
-            Self::Lower(reason) if finding.severity == Severity::Error => (Severity::Warning, reason),
-            Self::Info(reason) | Self::Lower(reason) => (Severity::Info, reason),
-        };
-
-        if finding.severity > highest {
-            finding.severity = highest;
-            finding.lowered = Some(reason);
-        }
-        true
-    }
 }

@@ -1,7 +1,7 @@
 //! Weighs what the rest of a client's module says about a finding: code may read its key, or a file may supply its login.
 
 use super::{
-    downgrade::DowngradeReason,
+    downgrade_reason::DowngradeReason,
     ignored_keys::{calls_key_unread, concerns_delivery_or_security},
 };
 use crate::{

@@ -3,8 +3,8 @@
 use super::{
     evidence::{assumes_overridable_key_is_unset, inference_for_finding},
     keys::{
-        absent_keys, depends_on_absent_key, entries, entry, is_about_client_behaviour, tested_keys,
-        tests_idempotence,
+        absent_keys, depends_on_absent_key, entries, entry, is_about_client_behaviour, survives_syntax_error,
+        tested_keys, tests_idempotence,
     },
 };
 use crate::{
@@ -87,6 +87,28 @@ pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Fin
 /// Whether an application-defined key below the client's prefix, such as `idempotence` or `autoCommit`, probably
 /// supplies the key that seems to be missing.
 pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    if !is_about_client_behaviour(finding) {
+        return false;
+    }
+    let mut absent = absent_keys(finding, input.client).filter_map(unprefixed_key);
+    if absent.any(|key| own_name_for(key, input, finding).is_some()) {
+        return true;
+    }
+
+    // A finding about a missing guarantee does not list the key that would provide it.
+    tests_idempotence(finding)
+        && !input.sets_key(key::ENABLE_IDEMPOTENCE)
+        && own_name_for(key::ENABLE_IDEMPOTENCE, input, finding)
+            .is_some_and(|switch| is_switched_on(switch) != Some(false))
+}
+
+/// Returns the application's own name for `key` below the prefix of an inferred client.
+pub(super) fn own_name_for<'a>(
+    key: KeyId,
+    input: &RuleInput<'a>,
+    finding: &Finding,
+) -> Option<ClientEntry<'a>> {
+    inference_for_finding(input, finding)?;
     let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "").to_lowercase();
     let is_below_prefix = |name: &str| {
         let mut client_keys =
@@ -94,52 +116,39 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
         client_keys
             .any(|(written, key)| name.starts_with(written.strip_suffix(key.name()).unwrap_or_default()))
     };
-    let alias_of = |key: KeyId| {
-        let stem = letters(key.name().trim_start_matches("enable."));
-        let mut custom = input.client.entries().filter(|entry| input.keys[entry.index].is_none());
-        custom.find(|entry| {
-            letters(entry.key).trim_end_matches("enabled").ends_with(&stem) && is_below_prefix(entry.key)
-        })
-    };
 
-    if !is_about_client_behaviour(finding) || inference_for_finding(input, finding).is_none() {
-        return false;
-    }
-
-    let mut absent = absent_keys(finding, input.client).filter_map(unprefixed_key);
-    if absent.any(|key| alias_of(key).is_some()) {
-        return true;
-    }
-
-    // A finding about a missing guarantee does not list the key that would provide it.
-    tests_idempotence(finding)
-        && !input.sets_key(key::ENABLE_IDEMPOTENCE)
-        && alias_of(key::ENABLE_IDEMPOTENCE).is_some_and(may_switch_on)
+    let stem = letters(key.name().trim_start_matches("enable."));
+    let mut custom = input.client.entries().filter(|entry| input.keys[entry.index].is_none());
+    custom.find(|entry| {
+        letters(entry.key).trim_end_matches("enabled").trim_end_matches("enable").ends_with(&stem)
+            && is_below_prefix(entry.key)
+    })
 }
 
-/// Whether an application's own switch may be on. Its name may negate it, as that of `disable.idempotence` does.
-fn may_switch_on(switch: ClientEntry<'_>) -> bool {
-    let off = if switch.key.to_lowercase().contains("disable") { "true" } else { "false" };
-    !java_trim(switch.marked_value()).eq_ignore_ascii_case(off)
+/// Whether an application's own switch is on, if its value is a boolean. Its name may negate it, as that of
+/// `disable.idempotence` does.
+pub(super) fn is_switched_on(switch: ClientEntry<'_>) -> Option<bool> {
+    let value: bool = java_trim(switch.marked_value()).to_lowercase().parse().ok()?;
+    Some(value != switch.key.to_lowercase().contains("disable"))
 }
 
-/// Whether one of the main checks misses a key in a section that code must pass on key by key, as it does with
+/// Whether an essential rule misses a key in a section that code must pass on key by key, as it does with
 /// `group-id`. That code may set the key itself, or read it under a name of its own.
 pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    // In Spring's files, such a map usually goes to a listener container, which turns auto-commit off.
-    let is_plain_map =
-        || is_map_with_kafka_names(input.client) && !is_application_file(input.client.source().file_name());
-    let is_open_application_section = || {
-        Host::of(input.client) == Some(Host::Application)
-            && input.client.has_external_settings()
-            && !is_plain_map()
-    };
     let has_respelled_keys = || input.is_prefixed() && input.client.entries().any(is_respelled);
 
     PolicyFlag::Essential.applies_to(finding)
         && input.completeness != Completeness::Complete
-        && (is_open_application_section() || has_respelled_keys())
+        && (is_open_application_section(input.client) || has_respelled_keys())
         && depends_on_absent_key(finding, |key| input.sets_key(key))
+}
+
+/// Whether the settings are an application's own section, which code does not pass to a client as it is.
+fn is_open_application_section(client: &Client) -> bool {
+    // In Spring's files, such a map usually goes to a listener container, which turns auto-commit off.
+    let is_plain_map =
+        || is_map_with_kafka_names(client) && !is_application_file(client.source().file_name());
+    Host::of(client) == Some(Host::Application) && client.has_external_settings() && !is_plain_map()
 }
 
 fn is_respelled(entry: ClientEntry<'_>) -> bool {
@@ -229,14 +238,12 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         return false;
     }
 
-    let sends = input.role == Role::Streams
-        || input.client.layered().is_some_and(|client| client.code.is_used_to_send);
-    let is_essential = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends);
+    let is_essential = PolicyFlag::Essential.applies_to(finding) && is_used(input);
     let is_expected_with_addresses =
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
     let is_expected_here = is_essential || is_expected_with_addresses();
 
-    // An application's own section gets an info instead, and a map gets the main checks.
+    // An application's own section gets an info instead, and a map gets the essential rules.
     let is_reported_section = application_translates_the_section(input, finding)
         || (is_essential && is_map_with_kafka_names(input.client));
     let may_be_set_externally = || input.client.has_external_settings() && !is_reported_section;
@@ -244,7 +251,18 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         && depends_on_absent_key(finding, |key| input.sets_key(key))
 }
 
-/// Whether a finding misses a key in a form, to which its user may add it. The mistakes of the main checks are copied into
+/// Whether the application's settings or its code show that it has this client.
+pub(super) fn is_used(input: &RuleInput<'_>) -> bool {
+    input.is_in_use()
+        || input.role == Role::Streams
+        || input.client.layered().is_some_and(|client| client.code.is_used_to_send)
+}
+
+pub(super) fn key_may_follow_syntax_error(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    input.client.has_parse_error() && !survives_syntax_error(finding, input.client)
+}
+
+/// Whether a finding misses a key in a form, to which its user may add it. The mistakes of the essential rules are copied into
 /// every real file.
 pub(super) fn form_may_get_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
     is_form(input.client.source().file_name())
@@ -437,7 +455,7 @@ pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &
 
 /// Whether this is Spring Boot's default client in an application that defines its own factory, which is
 /// checked instead.
-fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
+pub(super) fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
     Host::of(input.client) == Some(Host::Spring)
         && input
             .client

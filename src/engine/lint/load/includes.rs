@@ -72,7 +72,16 @@ fn included_keys(line: Entry<'_>, files: &Files) -> Option<Vec<String>> {
         if included.document().last("include").is_some() {
             return None;
         }
-        keys.extend(included.document().entries().map(|entry| entry.key.to_owned()));
+        // Auto-commit is on by default, so a line that enables it cures nothing.
+        let repeats_default =
+            |entry: &Entry<'_>| (entry.key, entry.marked_value().trim()) == ("enable.auto.commit", "true");
+        keys.extend(
+            included
+                .document()
+                .entries()
+                .filter(|entry| !repeats_default(entry))
+                .map(|entry| entry.key.to_owned()),
+        );
     }
     Some(keys)
 }

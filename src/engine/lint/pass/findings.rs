@@ -16,7 +16,7 @@ use crate::engine::lint::load::settings_files;
 use crate::{
     analysis::{
         finding::{ClientId, FileId, Finding, Related},
-        rule::{Evaluation, Rule, rule},
+        rule::{DowngradeReason, Evaluation, Rule, definition::PolicyFlag, retain_findings, rule},
     },
     base::{rule_id, source::FileSpan},
     engine::{
@@ -146,8 +146,8 @@ fn correct_by_surroundings<'a>(
     in_containers: &ClientsInContainers<'a>,
 ) {
     let cache = &inventory.cache;
-    findings.retain(|finding| !assumptions.is_superseded(finding, finding.client));
-    findings.retain_mut(|finding| {
+    retain_findings(findings, |finding| !assumptions.is_superseded(finding, finding.client));
+    retain_findings(findings, |finding| {
         project_text::stands_despite_lookups(finding, file, file.part(finding.client), cache)
     });
 
