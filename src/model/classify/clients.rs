@@ -101,12 +101,16 @@ pub(super) fn has_weak_evidence(tally: &Tally<'_>, kind: Kind, name: &FileName) 
     !tally.uses_prefix_for(client) && !is_scala(tally) && (votes == 0 || is_hint)
 }
 
-/// Chooses between a consumer and a share consumer. Each rejects keys that only the other accepts. A file
-/// with both kinds of key, or neither, is a plain consumer unless its name indicates otherwise.
+/// Chooses between a consumer and a share consumer. Each rejects keys that only the other accepts. In a file that is named
+/// for a share consumer, a key that it rejects is a mistake. But a name alone never hides the main check of `isolation.level`.
 pub(super) fn consumer_role(tally: &Tally<'_>, name: &FileName) -> Role {
-    let by_name = name.has_any_word(&["share", "shareconsumer"]);
-    let by_content = tally.has(KeyMark::ShareConsumer) && !tally.has(KeyMark::NotShareConsumer);
-    if by_name || by_content { Role::ShareConsumer } else { Role::Consumer }
+    let has_share_key = tally.has(KeyMark::ShareConsumer);
+    let is_share = if name.suggests_share_consumer() {
+        has_share_key || !tally.has_key("isolation.level")
+    } else {
+        has_share_key && !tally.has(KeyMark::NotShareConsumer)
+    };
+    if is_share { Role::ShareConsumer } else { Role::Consumer }
 }
 
 fn infer_from_client_prefixes(tally: &Tally<'_>, prefixed: &[KeyMark]) -> InferredKind {

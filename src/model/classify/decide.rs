@@ -11,11 +11,12 @@ use super::{
     verdict::{InferredKind, format_reason},
 };
 use crate::{
+    base::spelling::distance_within,
     input::{
         client::{Client, ClientEntry},
         document::{ClientKind, Syntax, SyntaxKind},
     },
-    kafka::{ClientType, Role},
+    kafka::{ClientType, KeyId, Role},
 };
 
 /// The classification marks for Scala client keys that librdkafka never supported.
@@ -81,6 +82,7 @@ pub(super) fn infer_kind(client: &Client, tally: &Tally<'_>) -> InferredKind {
         .or_else(|| detect_tool(client).map(|(dialect, because)| (Kind::Dialect(dialect), because)))
         .or_else(|| detect_prefixed_keys(tally))
         .or_else(|| detect_misspelled_bootstrap(client))
+        .or_else(|| detect_misspelled_keys(client, &name))
         .unwrap_or_else(|| (Kind::NotKafka, not_kafka_reason(client)))
 }
 
@@ -102,7 +104,10 @@ fn detect_hocon(client: &Client, tally: &Tally<'_>) -> Option<InferredKind> {
 
 /// Infers the kind of a file from the keys under an application-defined prefix.
 pub(super) fn infer_prefixed_kind(tally: &Tally<'_>, name: &FileName) -> InferredKind {
+    // No reader has librdkafka's keys under a prefix, so one stray key would leave the client unchecked.
+    let is_stray = |kind| kind == Kind::Dialect(Dialect::Librdkafka) && tally.count_librdkafka_keys() < 2;
     let (kind, because) = detect_dialect(tally, name)
+        .filter(|(kind, _)| !is_stray(*kind))
         .or_else(|| detect_server_or_framework(tally, name))
         .unwrap_or_else(|| infer_client(tally, name));
     (kind, format!("{because}, with the prefix {}", tally.prefix()))
@@ -449,6 +454,21 @@ fn detect_misspelled_bootstrap(client: &Client) -> Option<InferredKind> {
     };
     let entry = client.entries().find(close)?;
     Some((Kind::Client, format!("a key on line {} resembles {NAME}", entry.line)))
+}
+
+/// Detects a file with a role in its name, in which every key is a misspelling of one of that role's keys.
+fn detect_misspelled_keys(client: &Client, name: &FileName) -> Option<InferredKind> {
+    let role = name.client()?;
+    let is_misspelling = |entry: ClientEntry<'_>| {
+        let mut keys = KeyId::all().filter(|key| key.is_known_to(role));
+        keys.any(|key| {
+            distance_within(entry.key, key.name(), 1 + usize::from(key.name().len() > 10)).is_some()
+        })
+    };
+    let first = client.entries().next()?;
+    let because =
+        format!("the key on line {} resembles a setting, and the file name suggests its role", first.line);
+    client.entries().all(is_misspelling).then_some((Kind::Role(role.into()), because))
 }
 
 fn not_kafka_reason(client: &Client) -> String {

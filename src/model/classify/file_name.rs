@@ -30,6 +30,12 @@ impl FileName {
         }
     }
 
+    /// Whether the word `share` is Kafka's, and not the business's as in `share-price-consumer.properties`.
+    pub(super) fn suggests_share_consumer(&self) -> bool {
+        let letters = self.lower.replace(['-', '_'], "");
+        ["shareconsumer", "sharegroup", "share."].iter().any(|name| letters.contains(name))
+    }
+
     pub(super) fn suggests_kafka(&self) -> bool {
         self.lower.contains("kafka") || self.client().is_some()
     }

@@ -173,14 +173,28 @@ fn infer_from_keys(client: &Client) -> Classification {
 
 /// Counts the keys of librdkafka that neither the Java client nor the old Scala clients have.
 pub(crate) fn count_librdkafka_keys(client: &Client) -> u32 {
-    Tally::of(client).count(mark::KeyMark::Librdkafka)
+    Tally::of(client).count_librdkafka_keys()
+}
+
+/// Counts the keys that librdkafka inherited from the old Scala clients.
+pub(crate) fn count_inherited_keys(client: &Client) -> u32 {
+    Tally::of(client)
+        .sum(&[mark::KeyMark::LibrdkafkaOrScalaProducer, mark::KeyMark::LibrdkafkaOrScalaConsumer])
 }
 
 /// Classifies a file with librdkafka's keys as the configuration of a Java client.
-pub(crate) fn classify_as_java_client(client: &Client) -> Classification {
-    let tally = Tally::of(client);
-    let name = FileName::of(client.file_name());
-    inferred_classification(client, &tally, &name, clients::infer_client(&tally, &name))
+pub(crate) fn classify_as_java_client(file: &ParsedFile) -> Classification {
+    let classifications = file.clients().iter().map(|client| {
+        let tally = Tally::of(client);
+        let name = FileName::of(client.file_name());
+        inferred_classification(client, &tally, &name, clients::infer_client(&tally, &name))
+    });
+    of_file(file, classifications.collect())
+}
+
+/// Combines the classifications of a file's clients. A file without parts is its own only client.
+fn of_file(file: &ParsedFile, mut clients: Vec<Classification>) -> Classification {
+    clients.pop_if(|_| file.parts().is_empty()).unwrap_or_else(|| Classification::from_parts(clients))
 }
 
 /// Whether nothing but `enable.auto.commit` suggests that a file has a consumer.
@@ -276,6 +290,17 @@ pub fn classify_as(file: &ParsedFile, role: Role, because: impl Into<String>) ->
         }
     });
     Classification::from_parts(parts.collect())
+}
+
+/// Corrects a classification for releases without a share consumer. A name or a key that suggests one is then a consumer's.
+pub(crate) fn without_share_consumers(file: &ParsedFile, classification: &Classification) -> Classification {
+    let parts = classification.zip_clients(file).map(|(part, inferred)| {
+        if inferred.kind != Kind::Role(Role::ShareConsumer) {
+            return inferred.clone();
+        }
+        classify_client_as(part, Role::Consumer, "its release has no share consumer")
+    });
+    of_file(file, parts.collect())
 }
 
 /// Classifies one client with an explicitly specified role, unless code or a framework defines it.

@@ -81,6 +81,13 @@ impl<'a> Tally<'a> {
         self.client.last(&format!("{}{name}", self.prefix)).is_some()
     }
 
+    /// Counts the keys that only librdkafka has. A user and a password count as one, because applications also build the
+    /// Java client's login from them.
+    pub(super) fn count_librdkafka_keys(&self) -> u32 {
+        let has_login = self.has_key("sasl.username") && self.has_key("sasl.password");
+        self.count(KeyMark::Librdkafka).saturating_sub(has_login.into())
+    }
+
     pub(super) fn sum(&self, marks: &[KeyMark]) -> u32 {
         marks.iter().map(|&mark| self.count(mark)).sum()
     }

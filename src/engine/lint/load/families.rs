@@ -5,12 +5,7 @@
 
 use crate::{
     base::version::Family,
-    engine::lint::request::{
-        applied::{FileLibrary, ReleaseOrigin},
-        lookup::Lookup,
-        release_spec::ReleaseSpec,
-        task::Task,
-    },
+    engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, release_spec::ReleaseSpec, task::Task},
     input::{
         assembly::Files,
         client::{Client, ClientLibrary, Inference, LayeredClient, ParsedFile, ReleaseSource, attach},
@@ -70,7 +65,7 @@ pub(super) fn assign_families(
         return Some(attach(file.with_parts(Vec::new()), clients));
     }
 
-    if applied.library != FileLibrary::ByContents {
+    if applied.library.is_java() {
         return None;
     }
 

@@ -452,6 +452,7 @@ impl Inventory {
         if assigned.is_some()
             || task.applied.role.is_some()
             || task.forces_java_client(&parsed, &classification)
+            || task.rules_out_share_consumer(&parsed, &classification)
         {
             parsed = assigned.map_or(parsed, Arc::new);
             classification = task.classify(&parsed);

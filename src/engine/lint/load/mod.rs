@@ -8,7 +8,7 @@ mod file_settings;
 mod fragments;
 mod includes;
 pub(in crate::engine) mod inventory;
-mod library_of_file;
+pub(crate) mod library_of_file;
 pub(super) mod links;
 pub(in crate::engine) mod loaded;
 pub(super) mod loader_index;

@@ -24,6 +24,7 @@ use crate::{
             boundary::{BoundaryResults, compare_pipelines},
             load::{
                 inventory::Inventory,
+                library_of_file::has_only_other_library,
                 loaded::{Interest, LoadedFile},
                 rendering::locations,
             },
@@ -42,6 +43,7 @@ use crate::{
         },
         window::{WindowFinding, WindowResults},
     },
+    input::client::{EvidenceLevel, Inference},
     txn_window::inputs::BROKER_MAX_KEY,
 };
 
@@ -100,7 +102,7 @@ fn check_each_file(
     let results = parallel::map((0..files.len()).collect(), |index| {
         let mut findings =
             if runs_rules { findings_of_file(FileId(index), files, context) } else { Vec::new() };
-        correct_by_surroundings(&mut findings, &files[index], inventory, assumptions, &in_containers);
+        correct_by_surroundings(&mut findings, &files[index], inventory, lookup, assumptions, &in_containers);
 
         let mut evaluation = Evaluation::default();
         let unmet = check_requirements_and_gaps(
@@ -122,10 +124,13 @@ fn check_each_file(
 /// Runs the rules on the clients that are listed under one file.
 fn findings_of_file(id: FileId, files: &[LoadedFile], context: &Context) -> Vec<Finding> {
     let file = &files[id];
-    if !file.is_checked() {
-        return Vec::new();
+    let (input, releases) = (&file.rule_input(id), file.task.applied.clients);
+    let mut findings = Vec::new();
+    if file.is_checked() {
+        findings = context.run_rules(&file.task, input, releases);
+    } else {
+        context.add_mistakes_as_java(&file.task, input, releases, &mut findings);
     }
-    let findings = context.run_rules(&file.task, &file.rule_input(id), file.task.applied.clients);
     with_affected(findings, file)
 }
 
@@ -142,6 +147,7 @@ fn correct_by_surroundings<'a>(
     findings: &mut Vec<Finding>,
     file: &LoadedFile,
     inventory: &'a Inventory,
+    lookup: &Lookup,
     assumptions: &Assumptions<'_>,
     in_containers: &ClientsInContainers<'a>,
 ) {
@@ -157,6 +163,13 @@ fn correct_by_surroundings<'a>(
         downgrade_if_production_sets_key(finding, part, &inventory.files);
         project_text::downgrade_if_login_is_supplied(finding, file, cache);
         assumptions.downgrade_if_handled_in_code(finding);
+        // Only Java's own keys and code outweigh a project that names another library.
+        if PolicyFlag::AsksForRelease.applies_to(finding)
+            && matches!(finding.evidence, EvidenceLevel::Inferred(inference) if inference != Inference::OpenLayer)
+            && has_only_other_library(file, lookup, cache)
+        {
+            finding.downgrade(DowngradeReason::OtherLibrary);
+        }
     }
     findings.retain(|finding| !finding.is_needless_question());
 }

@@ -91,6 +91,15 @@ pub(crate) enum FileLibrary {
     Java,
     /// Only `client` says that a key of librdkafka is a mistake.
     ProbablyJava,
+    /// One key suggests librdkafka, and the project names no library or several.
+    Undecided,
+}
+
+impl FileLibrary {
+    /// Whether the project makes the file the Java client's, despite its keys.
+    pub(crate) const fn is_java(self) -> bool {
+        matches!(self, Self::Java | Self::ProbablyJava)
+    }
 }
 
 /// The releases that a file is checked against, and how they were chosen.

@@ -2,10 +2,7 @@
 
 use std::{path::Path, sync::Arc};
 
-use super::{
-    applied::{FileLibrary, FileSettings},
-    files::Input,
-};
+use super::{applied::FileSettings, files::Input};
 use crate::{
     base::{
         source::{normalize_path, slash_path},
@@ -16,6 +13,7 @@ use crate::{
     kafka::{KeyId, Role},
     model::{
         classify::{self, Classification, Kind},
+        effective::exists,
         family::is_librdkafka_by_keys_alone,
     },
     workspace::project::SettingSource,
@@ -41,20 +39,20 @@ impl Task {
         classification
     }
 
-    fn classify_as_java_client(&self, file: &ParsedFile) -> Classification {
+    pub(crate) fn classify_as_java_client(&self, file: &ParsedFile) -> Classification {
         match &self.applied.role {
             Some((role, reason)) => classify::classify_as(file, *role, reason.clone()),
-            None => classify::classify_as_java_client(file.whole()),
+            None => classify::classify_as_java_client(file),
         }
     }
 
     /// Like [`Self::classify`], but does not treat a file with librdkafka's keys as a Java client just
     /// because a flag names a Java release.
     pub(crate) fn classify_with_detected_library(&self, file: &ParsedFile) -> Classification {
-        if self.applied.library != FileLibrary::ByContents {
+        if self.applied.library.is_java() {
             return self.classify_as_java_client(file);
         }
-        let Some((role, reason)) = &self.applied.role else { return classify::classify(file) };
+        let Some((role, reason)) = &self.applied.role else { return self.classify_by_contents(file) };
         if !self.input.named {
             let classification = classify::classify(file);
             let keeps_kind = match classification.kind {
@@ -66,6 +64,24 @@ impl Task {
             }
         }
         classify::classify_as(file, *role, reason.clone())
+    }
+
+    fn classify_by_contents(&self, file: &ParsedFile) -> Classification {
+        let classification = classify::classify(file);
+        if self.rules_out_share_consumer(file, &classification) {
+            return classify::without_share_consumers(file, &classification);
+        }
+        classification
+    }
+
+    /// Whether a file's contents suggest a share consumer, but none of its releases has one.
+    pub(crate) fn rules_out_share_consumer(
+        &self,
+        file: &ParsedFile,
+        classification: &Classification,
+    ) -> bool {
+        classification.zip_clients(file).any(|(_, part)| part.kind == Kind::Role(Role::ShareConsumer))
+            && !self.applied.clients.iter().any(|release| exists(Role::ShareConsumer, release))
     }
 
     /// Whether a pipeline names the file as a client. For a producer or a consumer, one of Kafka's keys is then enough
@@ -84,7 +100,7 @@ impl Task {
     /// those keys are mistakes.
     pub(crate) fn forces_java_client(&self, file: &ParsedFile, classification: &Classification) -> bool {
         let settings = &self.applied.settings;
-        self.applied.library != FileLibrary::ByContents
+        self.applied.library.is_java()
             || (is_librdkafka_by_keys_alone(file, classification)
                 && settings.client.by == SettingSource::Flag("--client")
                 && self.applied.requested_releases().families().eq([Family::Java]))

@@ -2,7 +2,10 @@
 
 use std::{path::PathBuf, sync::Arc};
 
-use super::{guessed_release, second_reading, uncertain_library::allow_for_librdkafka};
+use super::{
+    guessed_release, second_reading,
+    uncertain_library::{add_hidden_mistake, allow_for_librdkafka},
+};
 use crate::{
     analysis::{
         finding::{FileId, Finding, Related},
@@ -201,7 +204,25 @@ impl Context {
         if task.applied.library == FileLibrary::ProbablyJava {
             allow_for_librdkafka(&mut findings);
         }
+        self.add_mistakes_as_java(task, file, releases, &mut findings);
         findings
+    }
+
+    /// Adds what the main checks find if the Java client reads a file whose library is undecided.
+    pub(crate) fn add_mistakes_as_java(
+        &self,
+        task: &Task,
+        file: &File<'_>,
+        releases: VersionSet,
+        findings: &mut Vec<Finding>,
+    ) {
+        if task.applied.library != FileLibrary::Undecided || task.applied.certainty.is_exact {
+            return;
+        }
+        let parsed = &file.parsed.with_parts(Vec::new());
+        let classification = &task.classify_as_java_client(parsed);
+        let as_java = self.target(task, &File { id: file.id, parsed, classification }, releases);
+        add_hidden_mistake(findings, check_each_client(&as_java, &self.options(task)));
     }
 
     /// Builds the rule target for a file, using its path and the project settings.
