@@ -19,6 +19,7 @@ mod config_repositories;
 mod containers;
 mod declared;
 mod diagnose;
+mod doubt;
 mod families;
 mod fix;
 mod formats;
