@@ -137,7 +137,7 @@ impl Check {
         Ok(self.build_result(pass, comparison, &request, notices))
     }
 
-    /// Whether `--require` was given for directories without a client. A comparison or a list of files may have none,
+    /// Whether `--require` was given for directories without a producer or consumer. A comparison or a list of files may have none,
     /// because a commit need not touch one.
     fn requires_nothing(&self, pass: &Pass, request: &FileRequest) -> bool {
         let lookup = &request.lookup;

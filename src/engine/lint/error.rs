@@ -49,8 +49,8 @@ pub enum Error {
         /// The maximum file size, in bytes.
         limit: u64,
     },
-    /// A requirement for directories that have no client.
-    #[error("--require found no client outside tests, so it proves nothing; check the paths")]
+    /// A requirement for directories that have no producer or consumer.
+    #[error("--require found no producer or consumer outside tests, so it proves nothing; check the paths")]
     NothingRequired,
     /// A well-formed version that is not a known release.
     #[error("{} is not a known release of {}; {}", escaped(.text), .version.family(), nearest_release_hint(text, *.version))]
