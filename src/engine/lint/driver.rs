@@ -113,7 +113,7 @@ impl Check {
         // A comparison pairs the clients of two revisions, and `--require` needs at least one, so the pass must list them.
         let has_base = self.diff_base.is_some();
         let lists_clients = options.lists_clients || has_base || options.required.is_some();
-        RunOptions { has_base, lists_clients, ..options }
+        RunOptions { lists_clients, has_base, ..options }
     }
 
     /// Turns the requested files into the result of the run.

@@ -123,7 +123,7 @@ fn the_hook_asks_for_the_library_only_if_the_change_makes_it_matter() {
     for stray in ["queue.buffering.max.kbytes=100", "compression.codec=gzip"] {
         let project = Project::new();
         let write = |line: &str| {
-            project.write("producer.properties", format!("bootstrap.servers=k:9092\n{stray}\n{line}\n"))
+            project.write("producer.properties", format!("bootstrap.servers=k:9092\n{stray}\n{line}\n"));
         };
         write("enable.idempotence=true");
         project.commit();
