@@ -146,11 +146,12 @@ fn extension(name: &str) -> (&str, bool) {
 
 /// Whether a file has one of `extensions`. A stage may follow it, as in `application.yml.prod`.
 pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
-    let ends_with_one = |path: &Path| {
-        path.extension().is_some_and(|found| extensions.iter().any(|one| found.eq_ignore_ascii_case(one)))
+    let has_expected = |path: &Path| {
+        let Some(extension) = path.extension() else { return false };
+        extensions.iter().any(|expected| extension.eq_ignore_ascii_case(expected))
     };
-    ends_with_one(path)
-        || (path.file_stem().is_some_and(|stem| ends_with_one(stem.as_ref()))
+    has_expected(path)
+        || (path.file_stem().is_some_and(|stem| has_expected(stem.as_ref()))
             && path.extension().is_some_and(|suffix| is_stage_suffix(&suffix.to_string_lossy())))
 }
 

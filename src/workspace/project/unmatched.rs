@@ -33,7 +33,7 @@ pub(crate) struct Unmatched<'a> {
     pub(crate) effect: Effect,
 }
 
-/// What a selection that is empty by mistake costs.
+/// The effect of a selection that is empty by mistake.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Effect {
     /// It can hide no finding.

@@ -34,6 +34,6 @@ pub(crate) enum DowngradeReason<'a> {
     OnlyWithoutBases,
     /// The finding rests on a setting that the client is not known to get.
     SecondReading,
-    /// Nothing names the Java client, and the user or a dependency file names another library.
+    /// The project names only another library than the Java client, in its settings or in a dependency file.
     OtherLibrary,
 }

@@ -92,10 +92,11 @@ pub(super) fn apply_closed_list(findings: &mut Vec<Finding>, input: &RuleInput<'
 fn own_switch_may_cure(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_about_commits = finding.rule == rule_id::READ_COMMITTED_WITH_AUTO_COMMIT;
     let key = if is_about_commits { key::ENABLE_AUTO_COMMIT } else { key::ENABLE_IDEMPOTENCE };
-    let Some(switch) = reasons::own_name_for(key, input, finding).filter(|_| !input.sets_key(key)) else {
+    if input.sets_key(key) {
         return false;
-    };
+    }
 
+    let Some(switch) = reasons::own_name_for(key, input, finding) else { return false };
     let Some(is_on) = reasons::is_switched_on(switch) else { return true };
     match finding.rule {
         rule_id::READ_COMMITTED_WITH_AUTO_COMMIT | rule_id::IDEMPOTENCE_SILENTLY_OFF => !is_on,

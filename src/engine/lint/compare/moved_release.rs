@@ -64,11 +64,10 @@ impl MovedRelease {
             return None;
         }
 
-        let override_for = |file: &Path| old_lookup.project(file.parent()?).ok()?.release_override(file);
         let (old_file, old): (_, ReleaseOverride) = own_files(before, lookup)
             .into_iter()
             .rev()
-            .find_map(|file| Some((file.clone(), override_for(&file)?)))?;
+            .find_map(|file| Some((file.clone(), release_override(&file, old_lookup)?)))?;
 
         let files = own_files(now, lookup);
         let place = lookup.project(old_file.parent()?).ok()?.unchanged_override_missing(&old, &files)?;
@@ -105,11 +104,11 @@ pub(super) fn excuse_left_overrides(
     is_old: &mut [bool],
 ) {
     let was_left = |at: &FileSpan| {
-        let files = pairing.pairs.iter().flat_map(|[before, _]| own_files(before, lookup));
-        files.into_iter().any(|file| {
-            let project_in = |lookup: &Lookup| lookup.project(file.parent()?).ok();
-            let old = project_in(old_lookup).and_then(|project| project.release_override(&file));
-            old.zip(project_in(lookup)).is_some_and(|(old, project)| project.has_path_of(&old, at))
+        let mut files = pairing.pairs.iter().flat_map(|[before, _]| own_files(before, lookup));
+        files.any(|file| {
+            let Some(old) = release_override(&file, old_lookup) else { return false };
+            let project = file.parent().and_then(|directory| lookup.project(directory).ok());
+            project.is_some_and(|project| project.has_path_of(&old, at))
         })
     };
     for (finding, is_old) in findings.iter().zip(is_old) {
@@ -118,6 +117,10 @@ pub(super) fn excuse_left_overrides(
             *is_old |= finding.at.as_ref().is_some_and(was_left);
         }
     }
+}
+
+fn release_override(file: &Path, lookup: &Lookup) -> Option<ReleaseOverride> {
+    lookup.project(file.parent()?).ok()?.release_override(file)
 }
 
 /// Returns the absolute paths of the files that can select an override for a client, as its own revision has them.

@@ -124,7 +124,8 @@ fn check_each_file(
 /// Runs the rules on the clients that are listed under one file.
 fn findings_of_file(id: FileId, files: &[LoadedFile], context: &Context) -> Vec<Finding> {
     let file = &files[id];
-    let (input, releases) = (&file.rule_input(id), file.task.applied.clients);
+    let input = &file.rule_input(id);
+    let releases = file.task.applied.clients;
     let mut findings = Vec::new();
     if file.is_checked() {
         findings = context.run_rules(&file.task, input, releases);
