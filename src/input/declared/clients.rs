@@ -98,10 +98,12 @@ impl DeclaredClients {
         unmatched.map(|(_, pattern)| pattern.fill(&Captures::default()))
     }
 
-    /// Whether the first path is a literal and shared one, and its file is absent.
-    pub(crate) fn lacks_shared_base(&self) -> bool {
-        self.block.patterns.first().is_some_and(|first| first.is_literal() && !self.block.is_own(0))
-            && self.matched.files.keys().all(|reading| reading.pattern != 0)
+    /// Whether the block matches no file, or lacks the shared file that all of its clients load first.
+    pub(crate) fn lacks_files(&self) -> bool {
+        let has_shared_base =
+            self.block.patterns.first().is_some_and(|first| first.is_literal() && !self.block.is_own(0));
+        self.files().next().is_none()
+            || (has_shared_base && self.matched.files.keys().all(|reading| reading.pattern != 0))
     }
 
     pub(crate) fn environments(&self) -> impl Iterator<Item = &String> {

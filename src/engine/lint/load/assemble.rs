@@ -4,6 +4,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     ffi::OsString,
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use foldhash::HashSet;
@@ -13,6 +14,7 @@ use crate::{
     engine::lint::parallel,
     input::assembly::{AssembledFile, Assembly, Files, WorkerLink, merge},
     input::client::{LayerSetting, LayeredClient},
+    input::declared::DeclaredBlock,
     input::evidence::only_configures_tests,
     input::reader::ASSEMBLERS,
 };
@@ -26,6 +28,8 @@ pub(crate) struct Assemblies {
     pub(crate) links: Vec<WorkerLink>,
     /// The profiles of all applications.
     pub(crate) profiles: BTreeSet<String>,
+    /// The `[[properties]]` blocks that were seen to have their files.
+    pub(crate) matched_blocks: Vec<Arc<DeclaredBlock>>,
 }
 
 /// Assembles the clients in `units` and in any nested or referenced units. `paths` are the requested files,
@@ -64,7 +68,12 @@ pub(crate) fn assemble<'a>(
     let links = assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.links)).collect();
     let profiles =
         assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.profiles)).collect();
-    Assemblies { by_file: merge(assemblies.into_values().collect(), files), links, profiles }
+    Assemblies {
+        by_file: merge(assemblies.into_values().collect(), files),
+        links,
+        profiles,
+        matched_blocks: Vec::new(),
+    }
 }
 
 /// Returns the assembly units, such as applications, that a file may belong to.

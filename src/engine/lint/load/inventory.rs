@@ -36,6 +36,7 @@ use crate::{
     input::{
         assembly::{AssembledFile, Files, ProjectInfo as _},
         client::{Client, ParsedFile},
+        declared::DeclaredBlock,
         document::{Syntax, unparsed_document},
         overlays::{files_used_by, templates_filled_by},
         reader,
@@ -60,6 +61,8 @@ pub(crate) struct Inventory {
     by_name: HashMap<String, FileId>,
     /// The names of the files that declared clients load.
     declared: HashSet<String>,
+    /// The `[[properties]]` blocks that were seen to have their files.
+    pub(crate) matched_blocks: Vec<Arc<DeclaredBlock>>,
     /// The names of the files that code passes to a client as they are.
     loaded_by_code: HashSet<String>,
     pub(crate) renders: Arc<Renders>,
@@ -152,6 +155,7 @@ impl Inventory {
             cache: file_cache(request),
             by_name: HashMap::new(),
             declared: HashSet::new(),
+            matched_blocks: Vec::new(),
             loaded_by_code: HashSet::new(),
             renders: Arc::clone(&request.lookup.renders),
             render_inputs: HashMap::new(),
@@ -174,6 +178,7 @@ impl Inventory {
         let paths = opened.iter().map(|file| &file.path).chain(partners).map(PathBuf::as_path);
         let mut assemblies = assemble(units, paths.clone(), cache);
         self.declared = assemble_declared(paths, &mut assemblies, &request.lookup, cache, notices)?;
+        self.matched_blocks = take(&mut assemblies.matched_blocks);
         request.lookup.warn_of_unknown_profiles(&assemblies.profiles, notices);
 
         let loaded_by_code = assemblies.by_file.values().flat_map(AssembledFile::files_loaded_by_code);

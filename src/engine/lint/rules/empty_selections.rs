@@ -92,7 +92,9 @@ pub(crate) fn report(
         }
         if is_enforced {
             // Assembling the declared clients has already warned of these.
-            for unmatched in layer.unmatched_declarations(|block| lacks_files(block, lookup)) {
+            for unmatched in
+                layer.unmatched_declarations(|block| lacks_files(block, &inventory.matched_blocks, lookup))
+            {
                 add_finding(unmatched, layer, lookup, report, tasks)?;
             }
         }

@@ -55,6 +55,10 @@ pub(crate) fn assemble_declared<'a>(
             }
         };
 
+        if !declared.lacks_files() {
+            assemblies.matched_blocks.push(Arc::clone(block));
+        }
+
         if let Some(now) = &lookup.current {
             let same_patterns = later_blocks.iter().filter(|new| new.patterns == block.patterns);
             let edited = same_patterns.min_by_key(|new| !new.continues(block)).unwrap_or(block);
@@ -113,10 +117,14 @@ pub(crate) fn assemble_declared<'a>(
     Ok(names)
 }
 
-/// Whether a block matches no file, or lacks the shared file that all of its clients load first.
-pub(crate) fn lacks_files(block: &Arc<DeclaredBlock>, lookup: &Lookup) -> bool {
-    declared_clients(block, lookup)
-        .is_ok_and(|declared| declared.files().next().is_none() || declared.lacks_shared_base())
+/// Whether a block lacks its files. Those that the run has `matched` need no second search.
+pub(crate) fn lacks_files(
+    block: &Arc<DeclaredBlock>,
+    matched: &[Arc<DeclaredBlock>],
+    lookup: &Lookup,
+) -> bool {
+    !matched.iter().any(|other| Arc::ptr_eq(other, block))
+        && declared_clients(block, lookup).is_ok_and(|declared| declared.lacks_files())
 }
 
 /// Finds the files and environments of a block in the revision of `lookup`.
