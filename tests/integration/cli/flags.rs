@@ -129,7 +129,13 @@ fn a_partial_version_gets_a_note_if_its_patch_releases_differ() {
 
     // A release with the default bug is checked, so it needs no note.
     let run = project.run_line("e.properties --client 3.0");
-    assert_eq!((run.status, &*run.err), (1, "note: 3.0 read as 3.0.2, the newest of 3.0.0 to 3.0.2\n"));
+    assert_eq!(
+        (run.status, &*run.err),
+        (
+            1,
+            "note: 3.0 read as 3.0.2, the newest of 3.0.0 to 3.0.2; it may also mean 3.0.0, with the default bug\n"
+        )
+    );
 }
 
 #[test]

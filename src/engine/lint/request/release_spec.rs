@@ -4,7 +4,10 @@ use std::path::Path;
 
 use super::patches::Patches;
 use crate::{
-    base::version::{Family, Version, VersionSet},
+    base::{
+        text::format_releases,
+        version::{Family, Version, VersionSet},
+    },
     engine::lint::Error,
     kafka::apache_release_for_platform,
     model::effective::Era,
@@ -163,7 +166,13 @@ impl ReleaseSpec {
         } else if newest.family() != Family::Java {
             self.notes.push(format!("{typed} read as {newest}, the nearest measured release"));
         } else if releases.len() > 1 {
-            self.notes.push(format!("{typed} read as {newest}, the newest of {releases}"));
+            let with_bug = Era::DefaultNotApplied.among(releases);
+            let doubt = if with_bug.is_empty() {
+                String::new()
+            } else {
+                format!("; it may also mean {}, with the default bug", format_releases(with_bug, releases))
+            };
+            self.notes.push(format!("{typed} read as {newest}, the newest of {releases}{doubt}"));
             self.partial.push(Patches { read_as: newest, others: releases });
         } else if Version::parse(typed) != Some(newest) || is_partial(typed) {
             self.notes.push(format!("{typed} read as {newest}"));
@@ -261,9 +270,17 @@ mod tests {
     #[test]
     fn partial_version_selects_newest_patch_with_a_note() {
         for (spec, set, note) in [
-            ("3.0", "3.0.2", "3.0 read as 3.0.2, the newest of 3.0.0 to 3.0.2"),
+            (
+                "3.0",
+                "3.0.2",
+                "3.0 read as 3.0.2, the newest of 3.0.0 to 3.0.2; it may also mean 3.0.0, with the default bug",
+            ),
             ("0.10.2", "0.10.2.2", "0.10.2 read as 0.10.2.2, the newest of 0.10.2.0 to 0.10.2.2"),
-            ("3.0..3.1", "3.0.0 to 3.1.2", "3.1 read as 3.1.2, the newest of 3.1.0 to 3.1.2"),
+            (
+                "3.0..3.1",
+                "3.0.0 to 3.1.2",
+                "3.1 read as 3.1.2, the newest of 3.1.0 to 3.1.2; it may also mean 3.1.0, with the default bug",
+            ),
         ] {
             let clients = ReleaseSpec::parse(spec).unwrap();
             assert_eq!((clients.set.to_string().as_str(), clients.notes), (set, vec![note.to_owned()]));
