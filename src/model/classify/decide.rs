@@ -16,7 +16,7 @@ use crate::{
         client::{Client, ClientEntry},
         document::{ClientKind, Syntax, SyntaxKind},
     },
-    kafka::{ClientType, KeyId, Role},
+    kafka::{ClientType, DeliveryUse, KeyId, Role},
 };
 
 /// The classification marks for Scala client keys that librdkafka never supported.
@@ -104,10 +104,7 @@ fn detect_hocon(client: &Client, tally: &Tally<'_>) -> Option<InferredKind> {
 
 /// Infers the kind of a file from the keys under an application-defined prefix.
 pub(super) fn infer_prefixed_kind(tally: &Tally<'_>, name: &FileName) -> InferredKind {
-    // No reader has librdkafka's keys under a prefix, so one stray key would leave the client unchecked.
-    let is_stray = |kind| kind == Kind::Dialect(Dialect::Librdkafka) && tally.count_librdkafka_keys() < 2;
     let (kind, because) = detect_dialect(tally, name)
-        .filter(|(kind, _)| !is_stray(*kind))
         .or_else(|| detect_server_or_framework(tally, name))
         .unwrap_or_else(|| infer_client(tally, name));
     (kind, format!("{because}, with the prefix {}", tally.prefix()))
@@ -303,7 +300,9 @@ fn detect_dialect(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
         tally.sum(&SCALA_ONLY) > 0 || (tally.sum(&non_scala_marks) == 0 && name.is_java_properties());
     let librdkafka_keys = tally.count(KeyMark::Librdkafka) + if is_scala { 0 } else { tally.sum(&INHERITED) };
     let is_kafka = librdkafka_keys > 1 || tally.sum(&[KeyMark::Distinctive, KeyMark::Common]) > 0;
-    if librdkafka_keys > 0 && is_kafka && !tally.has(KeyMark::Java) && !tally.has(KeyMark::Broker) {
+    let is_java =
+        || tally.has(KeyMark::Java) || tally.has(KeyMark::Broker) || has_only_strays_under_prefix(tally);
+    if librdkafka_keys > 0 && is_kafka && !is_java() {
         let because = format_reason(
             tally,
             &[KeyMark::Librdkafka, INHERITED[0], INHERITED[1]],
@@ -312,6 +311,18 @@ fn detect_dialect(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
         return Some((Kind::Dialect(Dialect::Librdkafka), because));
     }
     None
+}
+
+/// Whether too few keys under a prefix are librdkafka's to outweigh the Java client. No reader has that library's keys under a
+/// prefix, so they would leave the client unchecked.
+fn has_only_strays_under_prefix(tally: &Tally<'_>) -> bool {
+    // Several keys of the old Scala clients are strays only beside the address or a delivery setting of a current client.
+    let may_be_current = || {
+        tally.sum(&INHERITED) + tally.sum(&SCALA_ONLY) < 2
+            || tally.has(KeyMark::Bootstrap)
+            || DeliveryUse::Guarantee.keys().any(|key| tally.has_key(key))
+    };
+    tally.is_under_prefix() && tally.count_librdkafka_keys() < 2 && may_be_current()
 }
 
 fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {

@@ -226,6 +226,7 @@ fn classify_assembled_client(client: &Client) -> Option<Classification> {
         because,
         views,
         is_prefixed,
+        is_scala: is_prefixed && clients::is_scala(&Tally::of(client)),
         ..Classification::from_parts(Vec::new())
     })
 }

@@ -140,6 +140,42 @@ fn the_hook_asks_for_the_library_only_if_the_change_makes_it_matter() {
 }
 
 #[test]
+fn a_stray_key_hides_no_mistake_beside_respelt_or_old_keys_under_a_prefix() {
+    for (rule, lines) in [
+        (BY_ACKS, "bootstrap-servers=k:9092 acks=1 compression.codec=lz4"),
+        (BY_ACKS, "metadata.broker.list=k:9092 acks=1 compression.codec=lz4"),
+        (
+            AUTO_COMMIT,
+            "bootstrap-servers=k:9092 group-id=a isolation-level=read_committed fetch.wait.max.ms=100",
+        ),
+    ] {
+        let text = format!("kafka.{}\n", lines.replace(' ', "\nkafka."));
+        assert_reported(rule, true, "3.9.1", &[("app.properties", &text)]);
+    }
+}
+
+#[test]
+fn an_old_scala_producer_under_a_prefix_is_not_asked_for_its_release() {
+    let text = "kafka.metadata.broker.list=k:9092\nkafka.request.required.acks=1\n\
+                kafka.queue.buffering.max.messages=5\nkafka.client.id=a\n";
+    assert_eq!(failing_rules("", &[("app.properties", text)]), [""; 0]);
+}
+
+#[test]
+fn several_old_keys_under_a_prefix_are_a_java_client_only_beside_a_current_setting() {
+    let old = "kafka.group.id=archiver\nkafka.fetch.wait.max.ms=100\nkafka.dual.commit.enabled=true\n\
+               kafka.offsets.storage=zookeeper\n";
+    for (line, count) in
+        [("", 0), ("kafka.bootstrap.servers=k:9092", 1), ("kafka.isolation.level=read_committed", 1)]
+    {
+        let project = Project::repository(&[("archiver.properties", &format!("{old}{line}\n"))]);
+        let report = project.json("guarantees --client 3.9.1");
+        let rows = report["clients"].as_array().unwrap().iter();
+        assert_eq!(rows.filter(|row| !row["guarantees"].is_null()).count(), count, "{line}: {report}");
+    }
+}
+
+#[test]
 fn without_a_library_the_run_asks_if_the_java_client_would_fail_a_main_check() {
     const STRAY: &str = "queue.buffering.max.kbytes=65536";
     for (release, lines, is_asked) in [
