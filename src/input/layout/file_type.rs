@@ -2,7 +2,10 @@
 
 use std::path::Path;
 
-use crate::{base::stage::Stage, input::assembly::SOURCE_CODE};
+use crate::{
+    base::{source::file_name, stage::Stage},
+    input::assembly::SOURCE_CODE,
+};
 
 /// The default file name for standard input.
 pub(crate) const STDIN: &str = "<stdin>";
@@ -138,10 +141,8 @@ pub(crate) fn has_format_extension(name: &str) -> bool {
 fn extension(name: &str) -> (&str, bool) {
     let (stem, last) = split_extension(name);
     let is_template = stem.len() + last.len() + usize::from(!last.is_empty()) < name.len();
-    let (_, before) = split_extension(stem);
-    let has_stage =
-        (PROPERTIES.contains(&before) || matches!(before, "yaml" | "yml")) && is_stage_suffix(last);
-    (if has_stage { before } else { last }, is_template)
+    let extension = if stage_suffix(name).is_some() { split_extension(stem).1 } else { last };
+    (extension, is_template)
 }
 
 /// Whether a file has one of `extensions`. A stage may follow it, as in `application.yml.prod`.
@@ -152,12 +153,16 @@ pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
     };
     has_expected(path)
         || (path.file_stem().is_some_and(|stem| has_expected(stem.as_ref()))
-            && path.extension().is_some_and(|suffix| is_stage_suffix(&suffix.to_string_lossy())))
+            && stage_suffix(file_name(path)).is_some())
 }
 
-/// Whether a suffix names the environment of a copy, as in `producer.properties.prod` or `producer.properties.qa2`.
-fn is_stage_suffix(suffix: &str) -> bool {
-    suffix == "live" || Stage::of_any_word(suffix) != Stage::Unnamed
+/// Returns the environment that follows the extension of a settings file, as in `producer.properties.prod` or
+/// `application.yml.qa2`.
+pub(crate) fn stage_suffix(name: &str) -> Option<&str> {
+    let (stem, suffix) = split_extension(name);
+    let (_, extension) = split_extension(stem);
+    let is_settings_file = PROPERTIES.contains(&extension) || matches!(extension, "yaml" | "yml");
+    (is_settings_file && (suffix == "live" || Stage::of_any_word(suffix) != Stage::Unnamed)).then_some(suffix)
 }
 
 /// Splits a name before its last extension that is not a template's.

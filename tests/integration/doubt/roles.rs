@@ -1,6 +1,6 @@
 //! Keys and the release decide a file's role and library, before its name or one stray key does.
 
-use super::{AUTO_COMMIT, BY_ACKS, QUESTION, assert_reported, failing_rules, pom};
+use super::{AUTO_COMMIT, BY_ACKS, QUESTION, assert_reported, failing_rules, pom, rules_of};
 use crate::project::{Project, unwrapped};
 
 const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
@@ -41,6 +41,50 @@ fn a_stage_after_the_extension_hides_no_file() {
     assert_reported(BY_ACKS, true, "3.9.1", &[("application.yml.prod", spring)]);
     let alpakka = "akka.kafka.producer {\n  kafka-clients {\n    acks = \"1\"\n  }\n}\n";
     assert_reported(BY_ACKS, true, "3.9.1", &[("application.conf.prod", alpakka)]);
+}
+
+#[test]
+fn a_stage_after_the_extension_is_the_environment_of_its_file() {
+    const POLICY: &str = "client = '3.9.1'\n[[require]]\nprofiles = ['prod']\nguarantees = ['acks-all']\n";
+    for (name, key) in [("application.yml", "spring.kafka.producer.acks: "), ("producer.properties", "acks=")]
+    {
+        for (weak_stage, is_reported) in [("dev", false), ("prod", true), ("live", true)] {
+            let project = Project::repository(&[("ackward.toml", POLICY), ("pom.xml", &pom("3.9.1"))]);
+            project.write(&format!("src/main/resources/{name}"), format!("{key}all\n"));
+            project.write(&format!("src/main/resources/{name}.{weak_stage}"), format!("{key}1\n"));
+            let is_unmet = rules_of(&project).iter().any(|rule| rule.starts_with("requirement"));
+            assert_eq!(is_unmet, is_reported, "{name}.{weak_stage}");
+
+            if name == "application.yml" {
+                let rows = &project.json("guarantees")["clients"];
+                assert_eq!(rows[1]["environments"][0], weak_stage, "{rows}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_profile_that_a_copy_activates_outweighs_its_stage() {
+    let project = Project::repository(&[
+        ("ackward.toml", "client = '3.9.1'\n[[require]]\nprofiles = ['prod']\nguarantees = ['acks-all']\n"),
+        ("application.yml.staging", "spring.profiles.active: prod\nspring.kafka.producer.acks: 1\n"),
+    ]);
+    assert!(rules_of(&project).contains(&"requirement-not-met".into()));
+}
+
+#[test]
+fn the_hook_compares_a_new_copy_for_production_with_its_original() {
+    const OPT_OUT: &str =
+        "spring.kafka.producer.acks: 1\nspring.kafka.producer.properties.enable.idempotence: false\n";
+    const STRONG: &str = "spring.kafka.producer.acks: all\n";
+    for (text, status) in [(OPT_OUT, 1), (STRONG, 0)] {
+        let project =
+            Project::with(&[("pom.xml", &pom("3.9.1")), ("src/main/resources/application.yml", STRONG)]);
+        project.commit();
+        project.write("src/main/resources/application.yml.prod", text);
+        project.git(&["add", "."]);
+        project.run_line("check --staged --diff-base HEAD").assert_status(status);
+    }
 }
 
 #[test]
@@ -96,6 +140,42 @@ fn one_stray_key_hides_no_mistake_under_a_prefix_or_beside_an_include() {
 }
 
 #[test]
+fn a_stray_key_hides_no_mistake_beside_respelt_or_old_keys_under_a_prefix() {
+    for (rule, lines) in [
+        (BY_ACKS, "bootstrap-servers=k:9092 acks=1 compression.codec=lz4"),
+        (BY_ACKS, "metadata.broker.list=k:9092 acks=1 compression.codec=lz4"),
+        (
+            AUTO_COMMIT,
+            "bootstrap-servers=k:9092 group-id=a isolation-level=read_committed fetch.wait.max.ms=100",
+        ),
+    ] {
+        let text = format!("kafka.{}\n", lines.replace(' ', "\nkafka."));
+        assert_reported(rule, true, "3.9.1", &[("app.properties", &text)]);
+    }
+}
+
+#[test]
+fn an_old_scala_producer_under_a_prefix_is_not_asked_for_its_release() {
+    let text = "kafka.metadata.broker.list=k:9092\nkafka.request.required.acks=1\n\
+                kafka.queue.buffering.max.messages=5\nkafka.client.id=a\n";
+    assert_eq!(failing_rules("", &[("app.properties", text)]), [""; 0]);
+}
+
+#[test]
+fn several_old_keys_under_a_prefix_are_a_java_client_only_beside_a_current_setting() {
+    let old = "kafka.group.id=archiver\nkafka.fetch.wait.max.ms=100\nkafka.dual.commit.enabled=true\n\
+               kafka.offsets.storage=zookeeper\n";
+    for (line, count) in
+        [("", 0), ("kafka.bootstrap.servers=k:9092", 1), ("kafka.isolation.level=read_committed", 1)]
+    {
+        let project = Project::repository(&[("archiver.properties", &format!("{old}{line}\n"))]);
+        let report = project.json("guarantees --client 3.9.1");
+        let rows = report["clients"].as_array().unwrap().iter();
+        assert_eq!(rows.filter(|row| !row["guarantees"].is_null()).count(), count, "{line}: {report}");
+    }
+}
+
+#[test]
 fn without_a_library_several_inherited_keys_confirm_a_key_of_librdkafka() {
     let text = format!("{WEAK}socket.keepalive.enable=true\ncompression.codec=lz4\n");
     for (line, is_asked) in [("", true), ("queue.buffering.max.ms=5", false)] {
@@ -136,42 +216,6 @@ fn the_hook_asks_for_the_library_only_if_the_change_makes_it_matter() {
         project.run_line("check").assert_status(1);
         project.run_line("check --add-suppressions=accepted");
         project.run_line("check").assert_status(0);
-    }
-}
-
-#[test]
-fn a_stray_key_hides_no_mistake_beside_respelt_or_old_keys_under_a_prefix() {
-    for (rule, lines) in [
-        (BY_ACKS, "bootstrap-servers=k:9092 acks=1 compression.codec=lz4"),
-        (BY_ACKS, "metadata.broker.list=k:9092 acks=1 compression.codec=lz4"),
-        (
-            AUTO_COMMIT,
-            "bootstrap-servers=k:9092 group-id=a isolation-level=read_committed fetch.wait.max.ms=100",
-        ),
-    ] {
-        let text = format!("kafka.{}\n", lines.replace(' ', "\nkafka."));
-        assert_reported(rule, true, "3.9.1", &[("app.properties", &text)]);
-    }
-}
-
-#[test]
-fn an_old_scala_producer_under_a_prefix_is_not_asked_for_its_release() {
-    let text = "kafka.metadata.broker.list=k:9092\nkafka.request.required.acks=1\n\
-                kafka.queue.buffering.max.messages=5\nkafka.client.id=a\n";
-    assert_eq!(failing_rules("", &[("app.properties", text)]), [""; 0]);
-}
-
-#[test]
-fn several_old_keys_under_a_prefix_are_a_java_client_only_beside_a_current_setting() {
-    let old = "kafka.group.id=archiver\nkafka.fetch.wait.max.ms=100\nkafka.dual.commit.enabled=true\n\
-               kafka.offsets.storage=zookeeper\n";
-    for (line, count) in
-        [("", 0), ("kafka.bootstrap.servers=k:9092", 1), ("kafka.isolation.level=read_committed", 1)]
-    {
-        let project = Project::repository(&[("archiver.properties", &format!("{old}{line}\n"))]);
-        let report = project.json("guarantees --client 3.9.1");
-        let rows = report["clients"].as_array().unwrap().iter();
-        assert_eq!(rows.filter(|row| !row["guarantees"].is_null()).count(), count, "{line}: {report}");
     }
 }
 

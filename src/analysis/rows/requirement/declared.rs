@@ -18,7 +18,8 @@ use crate::{
     input::{
         client::{Client, LayeredClient},
         config_source::is_application_file,
-        document::{Gap, GapKind, ServiceName},
+        document::{Gap, GapKind, NamedEnvironment, ServiceName},
+        layout::stage_suffix,
     },
     kafka::{DeliveryGuarantee, KeyId, Role},
     model::effective::Effective,
@@ -110,7 +111,7 @@ impl Requirement {
                 || self
                     .profiles
                     .iter()
-                    .any(|name| selects_rendered(name, configured).unwrap_or_else(|| is_active(name))))
+                    .any(|name| selects_environment(name, configured).unwrap_or_else(|| is_active(name))))
     }
 
     /// Whether a client may also run under profiles that the requirement does not name.
@@ -191,17 +192,25 @@ impl Requirement {
     }
 }
 
-/// Whether `name`, an entry of `profiles`, selects a rendered client. Returns `None` if the client's environment does
-/// not decide this.
-fn selects_rendered(name: &String, client: &Client) -> Option<bool> {
+/// Returns the environment that follows the extension of a client's file. A declaration has environments of its own.
+fn environment_of_copy(client: &Client) -> Option<NamedEnvironment> {
+    if client.declared().is_some() {
+        return None;
+    }
+    let stage = stage_suffix(client.source().file_name())?;
+    Some(NamedEnvironment { name: stage.into(), ..NamedEnvironment::default() })
+}
+
+/// Whether `name`, an entry of `profiles`, selects a rendered client or the copy of a file for a stage. Returns `None` if
+/// the client's environment does not decide this.
+fn selects_environment(name: &String, client: &Client) -> Option<bool> {
     let has_profile = client.layered().is_some_and(|layered| {
         layered.application.profiles.active.contains(name)
             && !layered.application.profiles.unmentioned.contains(name)
     });
-    client
-        .identity()
-        .rendered
-        .as_ref()?
-        .is_selected_by(name)
-        .filter(|is_selected| *is_selected || !has_profile)
+    let is_selected = match &client.identity().rendered {
+        Some(environment) => environment.is_selected_by(name)?,
+        None => environment_of_copy(client)?.is_selected_by(name)?,
+    };
+    (is_selected || !has_profile).then_some(is_selected)
 }

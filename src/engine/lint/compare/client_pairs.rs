@@ -7,10 +7,12 @@ use crate::{
     analysis::rows::ListedClient,
     base::{
         sort::{group_by_key, sorted_unique},
+        source::file_name,
         stage::Stage,
     },
     input::{
         client::{EvidenceLevel, Listener},
+        layout::stage_suffix,
         reader::is_source_code,
     },
     kafka::Role,
@@ -147,7 +149,10 @@ fn outside_development<'a>(
 /// Removes the current rows of each file that an application no longer loads, so that they do not stand in for the
 /// client that still runs.
 fn remove_abandoned_files(before: &[&ListedClient], now: &mut Vec<&ListedClient>) {
-    let is_lone = |row: &ListedClient| row.application.as_ref() == Some(&row.path);
+    // A deployment puts the copy for its stage in place, so that file is not abandoned.
+    let is_lone = |row: &ListedClient| {
+        row.application.as_ref() == Some(&row.path) && stage_suffix(file_name(row.path.as_ref())).is_none()
+    };
     let was_lone: HashSet<_> = before.iter().filter(|row| is_lone(row)).map(|row| &row.path).collect();
     let running = now.iter().filter(|row| row.application.is_some() && !is_lone(row));
     let running: HashSet<_> = running.map(|row| (&row.identity.service, row.role)).collect();

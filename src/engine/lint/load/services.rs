@@ -21,7 +21,7 @@ use crate::{
         config_source::{is_application_file, is_yaml},
         container::Node,
         document::{ClientIdentity, Gap},
-        layout::{MAIN_RESOURCES, artifact_name, module_of},
+        layout::{MAIN_RESOURCES, artifact_name, module_of, stage_suffix},
         reader::{containers_running, is_source_code},
         yaml,
     },
@@ -313,6 +313,8 @@ fn profile_environments(part: &Client) -> Vec<String> {
         .filter(|names| !names.is_empty());
     match conditional.unwrap_or(active_profiles(part)) {
         [] => vec![part.profile().unwrap_or("default").into()],
+        // The copies of an application's file have the same client, so only their stages tell them apart.
+        [only] if only == "default" => vec![stage_suffix(part.source().file_name()).unwrap_or(only).into()],
         profiles => profiles.to_vec(),
     }
 }
