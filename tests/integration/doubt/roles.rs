@@ -88,6 +88,23 @@ fn the_hook_compares_a_new_copy_for_production_with_its_original() {
 }
 
 #[test]
+fn a_copy_does_not_stand_in_for_a_profile_that_the_application_no_longer_loads() {
+    let project = Project::with(&[
+        ("pom.xml", &pom("3.9.1")),
+        ("src/main/resources/application.yml", "spring.kafka.producer.acks: 1\n"),
+        ("src/main/resources/application-prod.yml", "spring.kafka.producer.acks: all\n"),
+    ]);
+    project.commit();
+    project.git(&[
+        "mv",
+        "src/main/resources/application-prod.yml",
+        "src/main/resources/application.yml.prod",
+    ]);
+    let run = project.run_line("check --staged --diff-base HEAD --format concise");
+    assert!(run.status == 1 && run.out.contains("guarantee-lost"), "{}", run.out);
+}
+
+#[test]
 fn a_file_with_a_role_in_its_name_is_checked_if_all_of_its_keys_are_misspelt() {
     for (name, text, is_reported) in [
         ("producer.properties", "enable.idempotance=true\n", true),

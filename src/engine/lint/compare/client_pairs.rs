@@ -149,16 +149,35 @@ fn outside_development<'a>(
 /// Removes the current rows of each file that an application no longer loads, so that they do not stand in for the
 /// client that still runs.
 fn remove_abandoned_files(before: &[&ListedClient], now: &mut Vec<&ListedClient>) {
-    // A deployment puts the copy for its stage in place, so that file is not abandoned.
-    let is_lone = |row: &ListedClient| {
-        row.application.as_ref() == Some(&row.path) && stage_suffix(file_name(row.path.as_ref())).is_none()
-    };
+    let is_lone = |row: &ListedClient| row.application.as_ref() == Some(&row.path);
     let was_lone: HashSet<_> = before.iter().filter(|row| is_lone(row)).map(|row| &row.path).collect();
-    let running = now.iter().filter(|row| row.application.is_some() && !is_lone(row));
-    let running: HashSet<_> = running.map(|row| (&row.identity.service, row.role)).collect();
+    let running = environments_of_applications(now);
+    let ran = environments_of_applications(before);
     now.retain(|row| {
-        !is_lone(row) || was_lone.contains(&row.path) || !running.contains(&(&row.identity.service, row.role))
+        if !is_lone(row) || was_lone.contains(&row.path) {
+            return true;
+        }
+        let client = (&row.identity.service, row.role);
+        let Some(environments) = running.get(&client) else { return true };
+
+        // A deployment may put a new copy for its stage in place. But that copy must not stand in for a removed profile.
+        stage_suffix(file_name(row.path.as_ref())).is_some()
+            && ran.get(&client).is_none_or(|old| old.is_subset(environments))
     });
+}
+
+/// Returns the environments of each service and role, without those of files that are an application by themselves.
+fn environments_of_applications<'a>(
+    rows: &[&'a ListedClient],
+) -> HashMap<(&'a String, Option<Role>), HashSet<&'a String>> {
+    let mut environments = HashMap::<_, HashSet<_>>::new();
+    for row in rows {
+        let own_path = row.former_path.as_ref().unwrap_or(&row.path);
+        if row.application.as_ref().is_some_and(|application| application != own_path) {
+            environments.entry((&row.identity.service, row.role)).or_default().extend(&row.environments);
+        }
+    }
+    environments
 }
 
 fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
