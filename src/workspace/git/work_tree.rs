@@ -4,7 +4,7 @@ use std::{
     cell::LazyCell,
     collections::{BTreeMap, HashSet},
     path::{Path, PathBuf},
-    sync::Arc,
+    sync::{Arc, OnceLock},
 };
 
 use super::{
@@ -40,6 +40,10 @@ pub(crate) struct WorkTree {
     /// The changes that are not staged. They are only read if the index stands for the current files.
     unstaged: Option<Vec<Change>>,
     case: DiskCase,
+    /// The first revision that was asked for, with its merge base. Several steps of a run need it, and git is slow to start.
+    first_base: OnceLock<(String, String)>,
+    /// Likewise, the first commit that the index was compared with, and the listing of their differences.
+    first_staged_diff: OnceLock<(String, Vec<u8>)>,
 }
 
 /// The files of a commit, and how they differ from the work tree. All paths are absolute.
@@ -63,6 +67,20 @@ pub(crate) struct Head {
     /// The committer's date, as in `2026-03-14`.
     pub(crate) date: String,
     pub(crate) is_modified: bool,
+}
+
+/// Returns the answer of git to a `question`, and keeps the first one.
+fn remember_first<T: Clone>(
+    first: &OnceLock<(String, T)>,
+    question: &str,
+    ask: impl FnOnce() -> Result<T, GitError>,
+) -> Result<T, GitError> {
+    if let Some((_, answer)) = first.get().filter(|(asked, _)| asked == question) {
+        return Ok(answer.clone());
+    }
+    let answer = ask()?;
+    first.get_or_init(|| (question.into(), answer.clone()));
+    Ok(answer)
 }
 
 /// Returns the host and path of a remote, without the credentials that CI systems put in it. `None` for a local path.
@@ -151,7 +169,14 @@ impl WorkTree {
             submodules,
             unstaged: None,
             case: DiskCase::default(),
+            first_base: OnceLock::new(),
+            first_staged_diff: OnceLock::new(),
         })
+    }
+
+    /// Returns the merge base of `revision` and `HEAD`.
+    pub(crate) fn base(&self, revision: &str) -> Result<String, GitError> {
+        remember_first(&self.first_base, revision, || self.git.base(revision))
     }
 
     /// Returns the current commit. An ignored file modifies it only if it is one of the absolute paths in `read`.
@@ -287,7 +312,13 @@ impl WorkTree {
         self.undo_local_state(revision)?;
         let options = ["--raw", "-z", "--no-abbrev", "-M", "-l10000", "--no-ext-diff", "--ignore-submodules"];
         let command: &[_] = if self.unstaged.is_some() { &["diff", "--cached"] } else { &["diff"] };
-        let listing = run_git(self.git.top(), [command, &options[..], &[commit, "--"]].concat())?;
+        let diff = || run_git(self.git.top(), [command, &options[..], &[commit, "--"]].concat());
+        // A fix may change the work tree during the run, but never the index.
+        let listing = if self.unstaged.is_some() {
+            remember_first(&self.first_staged_diff, commit, diff)
+        } else {
+            diff()
+        }?;
         let changes = changes(&listing);
 
         let paths = changes.iter().flat_map(|change| [&change.path].into_iter().chain(&change.renamed_to));

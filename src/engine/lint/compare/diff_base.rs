@@ -46,7 +46,7 @@ pub(crate) fn apply(
     notices: &mut dyn Notices,
 ) -> Result<Comparison, Error> {
     let history = History::open(scope, brokers, request)?;
-    let commit = history.git.base(revision)?;
+    let commit = history.work_tree.base(revision)?;
     if compares_nothing(revision, &history, scope, &pass.run) {
         notices.warning(&format!(
             "nothing was compared, because `{revision}` is the commit that is checked out and no file differs"
@@ -139,7 +139,7 @@ pub(crate) fn prepare_fixes(
     }
 
     let history = History::open(scope, brokers, request)?;
-    let commit = history.git.base(revision)?;
+    let commit = history.work_tree.base(revision)?;
     let Some(old) = history.check_if_changed(&commit, &pass.run, &mut NoNotices)? else { return Ok(()) };
 
     let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames).pairs;

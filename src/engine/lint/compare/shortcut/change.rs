@@ -37,7 +37,8 @@ impl Change {
         if git.merge_head().is_some() {
             return Err("a merge has two bases");
         }
-        let base = git.base(revision).and_then(|commit| work_tree.revision(&commit)).or(Err("git failed"))?;
+        let base =
+            work_tree.base(revision).and_then(|commit| work_tree.revision(&commit)).or(Err("git failed"))?;
         if base.has_hidden_changes {
             return Err("a link or a submodule changes");
         }
