@@ -131,6 +131,12 @@ impl AffectedClients {
         &self.declared
     }
 
+    #[cfg(feature = "system")]
+    pub(crate) fn forget_declared_clients(&mut self) {
+        self.declared.clear();
+        self.declared_everywhere.clear();
+    }
+
     /// Returns the scope with only some of its declared clients, unless none remains.
     pub(in crate::analysis) fn limited_to(
         &self,

@@ -28,6 +28,7 @@ use crate::{
 /// clients or releases in the same way is one finding that lists them all.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Finding {
     /// The id of the rule, which is the name of its file: `idempotence-silently-off`.
     pub rule: &'static str,
@@ -72,6 +73,8 @@ pub struct Finding {
     pub(crate) lacks_first_key: bool,
     /// The facts behind a finding about a requirement or a lost guarantee.
     pub(crate) shortfall: Option<Box<Shortfall>>,
+    /// Whether it keeps a requirement from being proved, and so fails the run as the findings of requirements do.
+    pub(crate) withholds_proof: bool,
     /// The client in which it was found.
     pub(crate) client: ClientId,
 
@@ -126,6 +129,7 @@ impl Finding {
             lowered: None,
             lacks_first_key: false,
             shortfall: None,
+            withholds_proof: false,
             client: ClientId { file, part: 0 },
             also_in: Vec::new(),
             is_affected: true,

@@ -102,8 +102,6 @@ pub(crate) struct ListedClient {
     pub(crate) project_facts: ProjectFacts,
     /// The files and environments that a `[[properties]]` block gives the client.
     pub(crate) declared: Option<Arc<DeclaredClient>>,
-    /// The names of a fragment's bases, if they would change one of its answers.
-    pub(crate) deciding_bases: Vec<String>,
     pub(crate) lines: DecidingLines,
     /// The effective values, if the run lists those that changed.
     pub(crate) values: Option<ClientValues>,
@@ -178,7 +176,6 @@ impl ListedClient {
             group: None,
             own_ids: Vec::new(),
             declared: None,
-            deciding_bases: Vec::new(),
             guarantees: Vec::new(),
             merged_guarantees: Vec::new(),
             outside_sources: Vec::new(),

@@ -226,9 +226,6 @@ impl<'a> ResolvablePart<'a> {
             row.keys.push(self.key(Some(client)));
             row.placeholder_defaults = placeholder_defaults(configured);
             row.declared = configured.layered().and_then(|client| client.declared.clone());
-            if client.effective.depends_on_bases {
-                row.deciding_bases = configured.base_names();
-            }
             row.project_facts = ProjectFacts::of(configured);
             if detail != RowDetail::Guarantees {
                 row.add_full_detail(client, written.as_ref());

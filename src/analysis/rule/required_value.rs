@@ -89,9 +89,7 @@ impl ValueConstraint {
         producer: &ResolvedClient<'_>,
     ) -> GuaranteeStatus {
         let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
-        let overrides_bases = entry.is_some() && config.client.bases().is_some();
         let is_open = !producer.effective.open_reasons.is_empty()
-            && !overrides_bases
             && config
                 .client
                 .layered()

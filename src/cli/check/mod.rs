@@ -158,6 +158,7 @@ fn run_options(args: &CheckArgs, targets: &[FormatSpec]) -> RunOptions {
         ignores_baseline: args.comparison.no_baseline,
         lists_clients: may_note_unpaired_files || output_needs_clients,
         names_assumed_release: !args.verbose && output::shows_summary(args, targets),
+        states_assumed_order: output::shows_summary(args, targets),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
         ..RunOptions::default()
     }

@@ -237,6 +237,7 @@ fn verdict<'a>(args: &CheckArgs, run: &'a Run, report: &'a Report) -> RunVerdict
         readers_at_risk: if args.quiet { None } else { run.details.readers_at_risk.as_ref() },
         assumed: run.details.assumed,
         release_problem: run.details.release_problem.as_ref(),
+        assumed_order: run.details.assumed_order.as_ref(),
         is_incomplete: run.incomplete,
         is_verbose: args.verbose,
         steps: AllowedSteps {

@@ -128,7 +128,8 @@ impl Check {
         pass.run.differences.emit_notes(notices);
         emit_release_notes(&pass, request.lookup.options(), notices);
 
-        let Pass { mut run, clients, .. } = pass;
+        let Pass { mut run, clients, assumed, .. } = pass;
+        super::pass::assumed_order::ask_once(&mut run, &assumed, &request.lookup);
         super::pass::other_builds::mention_other_builds(&mut run, &request.lookup);
         if !self.mending.writes() {
             run.piped = None;

@@ -11,6 +11,7 @@ use super::{
     compare::{
         baseline::Coverage,
         diff_base,
+        layouts::include_base_layout,
         newly_failing::baseline_step,
         review::{Comparison, review},
         shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
@@ -118,6 +119,9 @@ impl Check {
 
     /// Turns the requested files into the result of the run.
     fn run_all_steps(&self, mut request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
+        if let Some(revision) = &self.diff_base {
+            include_base_layout(revision, self, &mut request);
+        }
         let (mut pass, context) = self.first_pass(&request, notices)?;
 
         // Edit the files. A step that writes them returns a new pass, which describes the edited files.

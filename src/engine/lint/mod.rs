@@ -41,6 +41,8 @@ pub use compare::base_releases::BaseReleases;
 #[cfg(feature = "system")]
 pub use compare::baseline::Baselines;
 pub use error::{Error, describe_io_error, did_you_mean};
+#[cfg(feature = "system")]
+pub(crate) use load::assumed::AssumedOrder;
 pub(crate) use load::moved_files::MissingFile;
 pub use load::reading::Reading;
 pub(crate) use load::reading::load_clients;

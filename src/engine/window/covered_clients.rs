@@ -94,6 +94,7 @@ fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient])
 
 pub(super) fn has_id(client: &DeployedClient, id: &str) -> bool {
     stable_id(&client.listed) == client.listed.identity.without_location(id)
+        || client.ids_alone.iter().any(|alone| alone == id)
 }
 
 /// Returns the places of the writers outside tests that the files of one pipeline stand for, and that its window does not cover.

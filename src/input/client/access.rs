@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use super::{
     declared::{DeclaredClient, describe_declared_environments},
     stack::LayeredClient,
-    types::{Bases, Client, Flattened, Settings},
+    types::{Client, Flattened, Settings},
 };
 use crate::{
     base::{
@@ -30,7 +30,7 @@ impl From<Document> for Client {
 
 impl Client {
     pub(super) fn new(settings: Settings, gaps: Vec<Gap>) -> Self {
-        Self { settings, metadata: None, gaps, worker: None, bases: None, identity: OnceLock::new() }
+        Self { settings, metadata: None, gaps, worker: None, identity: OnceLock::new() }
     }
 
     /// Turns the client into a part of its file, with the specified metadata.
@@ -213,15 +213,6 @@ impl Client {
     /// Returns the Connect worker that runs this connector, if it is known.
     pub(crate) fn worker(&self) -> Option<&Self> {
         self.worker.as_deref()
-    }
-
-    /// Returns the bases, if the client is a fragment.
-    pub(crate) fn bases(&self) -> Option<&Bases> {
-        self.bases.as_deref()
-    }
-
-    pub(crate) fn base_names(&self) -> Vec<String> {
-        self.bases().into_iter().flat_map(|bases| &bases.files).map(|file| file.name().to_owned()).collect()
     }
 
     /// Returns the label that distinguishes this client from others with the same file and role, such as

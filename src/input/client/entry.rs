@@ -5,7 +5,7 @@ use std::{borrow::Cow, fmt, ops::Range, sync::Arc};
 use super::{
     layer::ClientLayer,
     setting::{Editable, LayerOrigin, LayerSetting, LayerValue, SettingLocation},
-    types::{Bases, Client, Flattened, Settings, position_of},
+    types::{Client, Flattened, Settings, position_of},
 };
 use crate::{
     base::source::{FileSpan, Source, Span},
@@ -348,12 +348,6 @@ impl Gap {
     pub(crate) fn at_key(self, entry: ClientEntry<'_>) -> Self {
         let other_file = (!entry.is_in_own_file()).then(|| Arc::new(entry.source().name().to_owned()));
         Self { other_file, ..self.at(entry.key_span) }
-    }
-}
-
-impl Bases {
-    pub(crate) fn client(&self) -> &Client {
-        &self.stacked.parts[0]
     }
 }
 

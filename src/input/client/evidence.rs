@@ -25,8 +25,6 @@ pub(crate) enum Inference {
     Unattached,
     /// The project depends on a fork of the client library.
     Fork,
-    /// The finding depends on whether a fragment is loaded after its bases.
-    UndeclaredBases,
     /// The value is that of a line which no reader applies to the client.
     Override,
 }
@@ -51,9 +49,6 @@ impl EvidenceLevel {
             Inference::UncertainLibrary => "the file suits more than one client library",
             Inference::DefaultsFile => "the file holds defaults that other files may replace",
             Inference::Unattached => "the value leads to no known client, and a wrapper may translate it",
-            Inference::UndeclaredBases => {
-                "other files may be loaded first, and no [[properties]] block declares them"
-            }
             Inference::Override => "the line may not reach the client",
             Inference::Fork => "the project depends on a fork of the library, which may have other settings",
         })

@@ -66,7 +66,6 @@ pub(crate) use setting::{
 };
 pub(crate) use sink::{ExactlyOnceSink, JobLimits, Period, TransactionalIdPrefix};
 pub(crate) use stack::{LayeredClient, OverlaidValue};
-pub(crate) use types::Bases;
 pub use types::{Client, ParsedFile};
 pub(crate) use unread_source::UnreadSource;
 pub(crate) use workload::Workload;

@@ -4,7 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use super::{
     stack::LayeredClient,
-    types::{Bases, Client, ParsedFile, PartEntry},
+    types::{Client, ParsedFile, PartEntry},
 };
 use crate::{
     base::{
@@ -184,12 +184,5 @@ impl ParsedFile {
     /// Sets the worker of the connector at index `client` of [`Self::clients`].
     pub(crate) fn set_worker(&mut self, client: usize, worker: Client) {
         self.parts.get_mut(client).unwrap_or(&mut self.whole).worker = Some(Arc::new(worker));
-    }
-
-    pub(crate) fn set_bases(&mut self, bases: Bases) {
-        let bases = Arc::new(bases);
-        for client in self.parts.iter_mut().chain([&mut self.whole]) {
-            client.bases = Some(Arc::clone(&bases));
-        }
     }
 }

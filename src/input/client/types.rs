@@ -28,8 +28,6 @@ pub struct Client {
 
     /// The Connect worker that runs this connector, if it is known.
     pub(super) worker: Option<Arc<Client>>,
-    /// The files that may be loaded first, if this is a fragment.
-    pub(super) bases: Option<Arc<Bases>>,
     /// The service and name of the client, which depend on the other files of a run.
     pub(super) identity: OnceLock<Arc<ClientIdentity>>,
 }
@@ -112,16 +110,6 @@ pub(super) struct PartEntry {
     pub(super) part: usize,
     /// Whether all parts that contain the entry have the same profile.
     pub(super) has_one_profile: bool,
-}
-
-/// The bases of a plain client file that nothing is known to load.
-pub(crate) struct Bases {
-    /// The files, in the assumed order of loading.
-    pub(crate) files: Vec<Source>,
-    /// Whether the fragment and a base both have an address, so that the fragment may be used instead of that base.
-    pub(crate) may_be_replaced: bool,
-    /// The fragment's file with one part, which has the lines of all files.
-    pub(crate) stacked: ParsedFile,
 }
 
 /// Omits the entries, because they may contain secrets.

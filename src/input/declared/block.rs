@@ -3,6 +3,7 @@
 use std::{path::Path, sync::Arc};
 
 use super::pattern::{ENV, NAME, Pattern, SERVICE};
+use crate::base::sort::sorted_unique;
 
 #[derive(Debug)]
 pub(crate) struct DeclaredBlock {
@@ -44,6 +45,33 @@ impl DeclaredBlock {
         let mut readings =
             self.patterns.iter().filter_map(|pattern| pattern.captures(path, &self.environments));
         readings.any(|values| self.patterns.iter().any(|pattern| pattern.fill(&values) == other))
+    }
+
+    /// Returns the text of a block without prefixes, for an `ackward.toml` in `directory`.
+    pub(crate) fn toml(&self, directory: &Path) -> String {
+        let paths = self.quoted_paths(directory);
+        let files = match &paths[..] {
+            [only] => format!("files = [{only}]"),
+            _ => format!("files = [\n  {},\n]", paths.join(",\n  ")),
+        };
+        let lines: Vec<_> =
+            ["[[properties]]".into(), files].into_iter().chain(self.environments_key()).collect();
+        lines.join("\n") + "\n"
+    }
+
+    /// Returns the keys of that text, each on one line.
+    pub(crate) fn toml_keys(&self, directory: &Path) -> Vec<String> {
+        let files = format!("files = [{}]", self.quoted_paths(directory).join(", "));
+        [files].into_iter().chain(self.environments_key()).collect()
+    }
+
+    fn quoted_paths(&self, directory: &Path) -> Vec<String> {
+        self.patterns.iter().map(|pattern| toml::Value::from(pattern.text(directory)).to_string()).collect()
+    }
+
+    fn environments_key(&self) -> Option<String> {
+        let names = sorted_unique(self.environments.iter().cloned());
+        (!names.is_empty()).then(|| format!("environments = {}", toml::Value::from(names)))
     }
 
     /// Whether the files of a pattern belong to single clients. Other files are shared.

@@ -15,9 +15,8 @@ use crate::{
     base::{
         sort::{group_by_key, sorted_unique},
         stage::{Stage, means_production},
-        vfs::FileSystem,
     },
-    input::{client::DeclaredFile, document::NamedEnvironment},
+    input::{assembly::Files, client::DeclaredFile, document::NamedEnvironment},
 };
 
 const DEFAULT: &str = "default";
@@ -46,6 +45,10 @@ pub(crate) struct LoadOrder {
 }
 
 impl LoadOrder {
+    pub(super) fn is_default(&self) -> bool {
+        self.environments.iter().any(|environment| environment.name == DEFAULT)
+    }
+
     pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
         self.files.iter().map(|declared| &*declared.file)
     }
@@ -59,7 +62,7 @@ impl DeclaredClients {
     /// Finds the files and environments of a block. `profiles_of` returns the profiles that are selected for a file.
     pub(crate) fn of(
         block: &Arc<DeclaredBlock>,
-        files: &dyn FileSystem,
+        files: &Files,
         profiles_of: impl Fn(&Path) -> Vec<String>,
     ) -> Result<Self, Ambiguity> {
         let matched = MatchedFiles::of(block, files)?;

@@ -9,7 +9,10 @@ use super::{
     block::DeclaredBlock,
     pattern::{Captures, ENV, NAME, SERVICE},
 };
-use crate::base::{sort::group_by_key, stage::Stage, vfs::FileSystem};
+use crate::{
+    base::{sort::group_by_key, stage::Stage},
+    input::assembly::Files,
+};
 
 /// One way in which a pattern matches a file.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -57,7 +60,7 @@ pub(crate) struct MatchedFiles {
 }
 
 impl MatchedFiles {
-    pub(super) fn of(block: &DeclaredBlock, files: &dyn FileSystem) -> Result<Self, Ambiguity> {
+    pub(super) fn of(block: &DeclaredBlock, files: &Files) -> Result<Self, Ambiguity> {
         let mut matched = Self::default();
         let mut readings = Vec::new();
         for (index, pattern) in block.patterns.iter().enumerate() {

@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::base::{
-    source::{normalize_path, slash_path},
-    vfs::{FileKind, FileSystem},
+use crate::{
+    base::source::{normalize_path, relative_path, slash_path},
+    input::assembly::Files,
 };
 
 const PLACEHOLDERS: [&str; 3] = ["{service}", "{name}", "{env}"];
@@ -80,18 +80,31 @@ impl Pattern {
     }
 
     /// Returns the files whose names each match. It lists only the directories that can hold one.
-    pub(super) fn find(&self, files: &dyn FileSystem) -> Vec<PathBuf> {
+    pub(super) fn find(&self, files: &Files) -> Vec<PathBuf> {
         let mut paths = vec![self.base.clone()];
         for name in self.rest.split('/') {
-            let entries = paths.iter().flat_map(|directory| files.list(directory).unwrap_or_default());
-            paths = entries
-                .filter(|entry| capture(name, entry.name(), &Captures::default()).is_some())
-                .map(|entry| entry.path)
-                .collect();
+            paths = paths.iter().flat_map(|directory| entries_matching(name, directory, files)).collect();
         }
-        paths.retain(|path| files.kind(path) == Some(FileKind::File));
+        paths.retain(|path| files.file_system().is_file(path));
         paths
     }
+
+    /// Returns the pattern as a file in `directory` has to write it.
+    pub(super) fn text(&self, directory: &Path) -> String {
+        relative_path(&self.base.join(&self.rest), directory)
+    }
+}
+
+/// Returns the entries of a directory that match one name of a pattern. Thousands of blocks may search one directory,
+/// so this looks only at the entries that start with the name's literal text.
+fn entries_matching(name: &str, directory: &Path, files: &Files) -> Vec<PathBuf> {
+    let entries = files.list(directory);
+    let start = name.split('{').next().unwrap_or_default();
+    let first = entries.partition_point(|entry| entry.path.file_name() < Some(start.as_ref()));
+    let candidates =
+        entries[first..].iter().take_while(|entry| start.is_empty() || entry.name().starts_with(start));
+    let matching = candidates.filter(|entry| capture(name, entry.name(), &Captures::default()).is_some());
+    matching.map(|entry| entry.path.clone()).collect()
 }
 
 fn literal_text(pattern: &str) -> String {

@@ -40,7 +40,9 @@ mod test_paths;
 mod walk;
 
 pub(crate) use artifact::{artifact_name, go_module_path};
-pub(crate) use bases::possible_bases;
+pub(crate) use bases::{
+    LoadRank, StagedName, is_shared_name, possible_bases, reach_of_base, role_of_defaults,
+};
 pub(crate) use build_files::{BuildFiles, parse_gradle_properties};
 pub(crate) use catalog::Catalog;
 pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself, modules_sharing_settings};

@@ -104,7 +104,6 @@ impl<'a> Resolution<'a> {
             open_reasons: Vec::new(),
             overridable: Vec::new(),
             caveats: Vec::new(),
-            depends_on_bases: false,
             withdrawn: Vec::new(),
         }
     }

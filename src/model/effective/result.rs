@@ -43,8 +43,6 @@ pub struct Effective<'a> {
     pub(crate) caveats: Vec<Caveat>,
     /// The guarantees whose answers a caveat has changed.
     pub(crate) withdrawn: Vec<DeliveryGuarantee>,
-    /// Whether the client is a fragment with an answer that its bases would change.
-    pub(crate) depends_on_bases: bool,
 }
 
 /// How certain an effective value is.

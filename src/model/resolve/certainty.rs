@@ -145,7 +145,7 @@ pub(super) fn apply_open_layers<'a>(
 }
 
 /// Records that unread configuration may change a setting. A written value stays, and any other becomes unknown.
-pub(super) fn mark_overridable<'a>(setting: &mut Setting<'a>, overridable: &mut Vec<Setting<'a>>) {
+fn mark_overridable<'a>(setting: &mut Setting<'a>, overridable: &mut Vec<Setting<'a>>) {
     overridable.push(setting.clone());
     if !matches!(setting.by, Some(SetBy::Entry(_))) {
         setting.value = Value::Unknown;

@@ -1,7 +1,6 @@
 //! The configuration of a client or a framework, which can be resolved on any release.
 
 use super::{
-    bases::{self, Evaluations},
     blanks, caveats,
     certainty::{self, AnswerScope},
     client::ResolvedClient,
@@ -43,8 +42,6 @@ pub struct ClientConfig<'a> {
     connector: Option<&'a str>,
     complete: bool,
     fragment: Option<Fragment>,
-    /// The settings of the files that may be loaded first.
-    inherited: Option<ClientSettings<'a>>,
     template: Option<Template<'a>>,
     parse_failure: Option<(Reason, &'static str)>,
     scope: AnswerScope,
@@ -79,9 +76,6 @@ impl<'a> ClientConfig<'a> {
         let mut configs = Vec::new();
         for view in &classification.views {
             let settings = ClientSettings::new(view, configured);
-            let inherited = configured.bases().zip(classification.kind.role());
-            let inherited =
-                inherited.and_then(|(bases, kind)| bases::inherited_settings(bases, kind, view.role));
             let plain = view.role.client().map(|_| None);
             let frameworks = settings.frameworks().into_iter().map(Some).chain(plain);
             configs.extend(frameworks.enumerate().map(|(flow, framework)| Self {
@@ -95,7 +89,6 @@ impl<'a> ClientConfig<'a> {
                 connector: None,
                 complete,
                 fragment: Fragment::of(configured, classification, complete),
-                inherited: inherited.clone(),
                 template: template.clone(),
                 parse_failure,
                 scope: AnswerScope::Proved,
@@ -271,33 +264,8 @@ impl<'a> ClientConfig<'a> {
             }
             _ => Vec::new(),
         };
-        let above_bases = configured.bases().zip(self.above_bases());
-        let evaluations = above_bases.as_ref().and_then(|(bases, above)| {
-            let version = resolved.effective.version;
-            let alone = self.resolve_known_settings(resolved.inner, version).pop()?;
-            Some(Evaluations {
-                bases,
-                alone,
-                above: above.resolve_known_settings(resolved.inner, version).pop()?,
-            })
-        });
-        let of_bases = evaluations.as_ref().map_or_default(Evaluations::caveats);
-
-        let all_caveats =
-            of_bases.iter().chain(of_client).chain(of_fragment.iter().flatten()).chain(&of_overrides);
+        let all_caveats = of_client.chain(of_fragment.iter().flatten()).chain(&of_overrides);
         caveats::apply(&mut resolved.effective, all_caveats);
-        if let Some(evaluations) = evaluations {
-            evaluations.mark_differing_values(&mut resolved.effective);
-            // The base is also the reason of an answer that is unknown without it.
-            resolved.effective.withdrawn.extend(of_bases.iter().map(|caveat| caveat.guarantee));
-            resolved.effective.depends_on_bases = !of_bases.is_empty();
-        }
-    }
-
-    /// Returns the configuration of a fragment that is loaded after its bases.
-    fn above_bases(&self) -> Option<Self> {
-        let settings = self.settings.above(self.inherited.as_ref()?);
-        Some(self.with_settings(settings))
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of
@@ -367,7 +335,6 @@ impl<'a> ClientConfig<'a> {
             connector,
             complete,
             fragment,
-            inherited: self.inherited.clone(),
             template: self.template.clone(),
             parse_failure,
             scope: self.scope,

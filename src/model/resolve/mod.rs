@@ -8,7 +8,6 @@
 //! Commands read only the result. They never inspect open layers themselves, so they cannot disagree about a
 //! guarantee. `ClientConfig::as_written` gives the second answer, in which outside sources set nothing.
 
-mod bases;
 mod blanks;
 mod caveats;
 mod certainty;

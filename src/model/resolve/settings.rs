@@ -46,14 +46,6 @@ impl<'a> ClientSettings<'a> {
         }
     }
 
-    /// Returns these settings above the `lower` ones of an earlier file. A prefixed key of that file still wins over a bare one.
-    pub(super) fn above(&self, lower: &Self) -> Self {
-        let (lower_bare, lower_prefixed) = lower.explicit.split_at(lower.first_prefixed);
-        let (bare, prefixed) = self.explicit.split_at(self.first_prefixed.min(self.explicit.len()));
-        let explicit = [lower_bare, bare, lower_prefixed, prefixed].concat();
-        Self { explicit, first_prefixed: lower_bare.len() + bare.len(), ..*self }
-    }
-
     /// Resolves the effective values, assuming that unread configuration sets nothing. Returns `None` if the
     /// release has no such client.
     pub(crate) fn resolve_known_settings(&self, version: Version, complete: bool) -> Option<Effective<'a>> {

@@ -1,10 +1,6 @@
 //! The closing summary of the text output: the findings, the clients checked, and anything omitted.
 
-use std::{
-    borrow::Cow,
-    collections::{BTreeMap, HashSet},
-    path::Path,
-};
+use std::{borrow::Cow, collections::HashSet, path::Path};
 
 use super::{
     client_counts::describe_roles,
@@ -26,8 +22,8 @@ use crate::{
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
     },
-    engine::lint::{ReadersAtRisk, ReleaseProblem},
-    input::client::{EvidenceLevel, Inference},
+    engine::lint::{AssumedOrder, ReadersAtRisk, ReleaseProblem},
+    input::client::EvidenceLevel,
     kafka::Role,
     model::{classify::Kind, effective::Era},
     render::{TextStyle, escaped, guarantees::distinct_clients, join_and, pluralize},
@@ -53,6 +49,7 @@ pub(crate) struct RunVerdict<'a> {
     /// The releases that were assumed for the checked files, some of which have no row in `clients`.
     pub(crate) assumed: VersionSet,
     pub(crate) release_problem: Option<&'a ReleaseProblem>,
+    pub(crate) assumed_order: Option<&'a AssumedOrder>,
     /// Whether an error prevented part of the check.
     pub(crate) is_incomplete: bool,
     /// Whether the output is verbose, in which case notes list the releases and everything that was not checked.
@@ -92,8 +89,7 @@ impl RunVerdict<'_> {
 
         let role = role.map(|text| format!("The {text}."));
         let wrap = |text: String| style.fill(&text, "", "  ");
-        let repairs: Vec<_> =
-            [self.layers_hint(), self.fix_hint(), self.exclusion_hint()].into_iter().flatten().collect();
+        let repairs: Vec<_> = [self.fix_hint(), self.exclusion_hint()].into_iter().flatten().collect();
         let names_role = repairs.is_empty() || self.is_verbose;
         let incomplete = self.is_incomplete.then(|| "The check is incomplete because of errors.".into());
         let omissions: Vec<_> =
@@ -111,7 +107,12 @@ impl RunVerdict<'_> {
         }
         lines.extend(risk.iter().flat_map(RiskStatement::sentences).map(wrap));
         lines.extend(self.assumed_release());
-        lines.extend(steps.take(if self.is_verbose { usize::MAX } else { 1 }));
+        if self.is_verbose {
+            lines.extend(steps.chain(self.assumed_order.into_iter().flat_map(list_assumed_blocks)));
+        } else {
+            lines.extend(self.assumed_order.map(|order| format!("Assumed {}.", order.describe())));
+            lines.extend(steps.take(1));
+        }
         Summary { lines, notes: Vec::new() }
     }
 
@@ -245,32 +246,6 @@ impl RunVerdict<'_> {
         Some(format!("{assumed}{scope}{problem}; set it with --client or `client` in ackward.toml"))
     }
 
-    /// Asks for a block, if the result of a fragment depends on its bases. Only the user knows their order.
-    fn layers_hint(&self) -> Option<String> {
-        let mut fragments = BTreeMap::new();
-        for row in self.clients.iter().filter(|row| !row.deciding_bases.is_empty()) {
-            fragments.insert(row.path.as_str(), row.deciding_bases.clone());
-        }
-        for finding in &self.report.findings {
-            if finding.evidence == EvidenceLevel::Inferred(Inference::UndeclaredBases) {
-                let file = &self.report.file(finding.file).parsed;
-                fragments.insert(file.source().name(), file.whole().base_names());
-            }
-        }
-
-        // The fragment with the most bases shows best what the block needs.
-        let (path, bases) = fragments.iter().rev().max_by_key(|(_, bases)| bases.len())?;
-        let others = match fragments.len() - 1 {
-            0 => String::new(),
-            count => format!(" The same holds for {}.", pluralize(count, "other file")),
-        };
-        Some(format!(
-            "The result for {} depends on whether it is loaded after {}.{others} Declare the order with [[properties]] in ackward.toml.",
-            escaped(path),
-            escaped(&join_and(bases)),
-        ))
-    }
-
     fn exclusion_hint(&self) -> Option<String> {
         self.steps.exclude.then(|| "If a file is never deployed, add it to `exclude` in ackward.toml.".into())
     }
@@ -329,6 +304,12 @@ impl RunVerdict<'_> {
             }
         }
     }
+}
+
+/// Returns the lines that end verbose output, so that the blocks can be copied.
+fn list_assumed_blocks(order: &AssumedOrder) -> impl Iterator<Item = String> {
+    let heading = [format!("Assumed {}:", order.describe_briefly()), String::new()];
+    heading.into_iter().chain(order.blocks.lines().map(|line| escaped(line).to_string()))
 }
 
 /// Returns the plain configuration files whose role is unknown. Rules about defaults skip them.

@@ -1,6 +1,9 @@
 //! Merges the environments of a client that have equal guarantees into one row.
 
-use crate::{analysis::rows::ListedClient, base::sort::group_by_key};
+use crate::{
+    analysis::rows::ListedClient,
+    base::{sort::group_by_key, stage::means_production},
+};
 
 /// Merges the profiles, containers and code branches of one client that have equal guarantees.
 pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
@@ -50,7 +53,15 @@ fn merge_rendered(rows: &mut Vec<ListedClient>) {
         .extract_if(.., |row| row.identity.rendered.is_some() || row.identity.is_declared)
         .map(|row| (row.id(), row));
     for (_, mut environments) in group_by_key(rendered) {
-        environments.sort_by(|a, b| a.environments.cmp(&b.environments));
+        // The first row stands for those that it absorbs. Beside production, `default` is only a base that may run alone.
+        let mut names = environments.iter().flat_map(|row| &row.environments);
+        let has_production = names.any(|name| means_production(name) == Some(true));
+        environments.sort_by_cached_key(|row| {
+            (
+                has_production && row.identity.is_declared && row.environments == ["default"],
+                row.environments.clone(),
+            )
+        });
         let first = rows.len();
         for client in environments {
             match rows[first..].iter_mut().find(|row| has_same_cells(row, &client)) {

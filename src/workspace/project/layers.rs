@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     analysis::rows::Requirement,
-    base::source::{Source, normalize_path},
+    base::source::{Source, normalize_path, relative_path},
     base::vfs::DiskCase,
     base::vfs::{FileSystem, read_unrestricted},
     input::assembly::{ConfigServer, DeclaredService},
@@ -186,6 +186,31 @@ impl Project {
     /// Returns the `[[properties]]` blocks of this project and of the enclosing ones.
     pub(crate) fn properties_blocks(&self) -> impl Iterator<Item = &Arc<DeclaredBlock>> {
         self.enclosing_layers().flat_map(|(_, layer)| &layer.properties)
+    }
+
+    /// Returns the directory of the outermost `ackward.toml` that applies.
+    pub(crate) fn outermost_directory(&self) -> Option<&Path> {
+        let (outermost, _) = self.enclosing_layers().last()?;
+        Some(&outermost.layers[0].folder)
+    }
+
+    /// Whether a pipeline, an override or a requirement names a file below `root`. A glob that also matches one of the
+    /// `others` does not name it.
+    pub(crate) fn names_file(&self, file: &Path, root: &Path, others: &[&Path]) -> bool {
+        let service = relative_path(file, root);
+        let names = |globs: &Globs| {
+            let place_of_match = |path: &Path| globs.matching(path, &self.here).map(Spanned::span);
+            place_of_match(file)
+                .is_some_and(|place| others.iter().all(|other| place_of_match(other) != Some(place.clone())))
+        };
+        self.enclosing_layers().any(|(_, layer)| {
+            layer.pipeline_index.contains_key(file)
+                || layer.overrides.iter().any(names)
+                || layer
+                    .requirements
+                    .iter()
+                    .any(|(paths, required)| names(paths) || required.services.contains(&service))
+        })
     }
 
     /// Whether an absolute path below `root` belongs to tests. A declared environment may be called `test`.

@@ -136,7 +136,9 @@ impl Project {
         let nested = Selection::of(settings);
         let enabled = Selection::of(&outer).rules;
         for rule in
-            [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule)
+            [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED, rule_id::LAYERS_UNDECLARED]
+                .into_iter()
+                .filter_map(rule)
         {
             if nested.rules.contains(rule) != enabled.contains(rule) {
                 settings.steps.push(toggle(rule.id, enabled.contains(rule)));

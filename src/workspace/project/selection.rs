@@ -37,12 +37,17 @@ impl Selection {
         let available: RuleSet = rules().iter().filter(is_available).collect();
 
         let mut selected = if settings.select.is_some() { RuleSet::NONE } else { available };
-        // These rules report only checks that the user enabled elsewhere, so every selection includes them.
+        // These rules report checks that the user enabled elsewhere, or what may hide any finding, so every selection includes them.
         selected.add(
-            [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED, rule_id::NOT_CHECKED]
-                .into_iter()
-                .filter_map(rule)
-                .collect(),
+            [
+                rule_id::REQUIREMENT_NOT_MET,
+                rule_id::REQUIREMENT_NOT_PROVED,
+                rule_id::NOT_CHECKED,
+                rule_id::LAYERS_UNDECLARED,
+            ]
+            .into_iter()
+            .filter_map(rule)
+            .collect(),
         );
 
         let mut by_former_id = Vec::new();

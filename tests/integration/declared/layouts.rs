@@ -136,11 +136,13 @@ fn a_client_of_librdkafka_is_stacked_too() {
 
 #[test]
 fn an_included_file_is_an_outside_source_until_it_is_declared() {
-    let own = (ORDERS, "include=../common/producer.properties\nlinger.ms=5\n");
+    let own = (ORDERS, "include=../platform/kafka.properties\nlinger.ms=5\n");
+    let declared = CONFIG.1.replace("common/{name}", "platform/kafka");
     for (config, flag, status) in
-        [("client = '3.9.1'", "", 1), ("client = '3.9.1'", " --as-written", 0), (CONFIG.1, "", 0)]
+        [("client = '3.9.1'", "", 1), ("client = '3.9.1'", " --as-written", 0), (&declared, "", 0)]
     {
-        let project = Project::repository(&[("ackward.toml", config), (COMMON, STRONG), own]);
+        let project =
+            Project::repository(&[("ackward.toml", config), ("platform/kafka.properties", STRONG), own]);
         project.run_line(&format!("orders --require idempotent{flag}")).assert_status(status);
     }
 }

@@ -91,7 +91,7 @@ fn an_old_finding_blocks_only_if_it_gets_worse() {
 fn a_hook_that_names_only_the_changed_file_finds_the_window() {
     let project = ledger(450_000);
     project.write("ops/server.properties", format!("{BROKER}transaction.max.timeout.ms=300000\n"));
-    project.write("other/producer.properties", "acks=all\n");
+    project.write("other/producer.properties", "bootstrap.servers=k:9092\nacks=all\n");
     for (path, count) in [("ops/server.properties", 1), ("ackward.toml", 1), ("other/producer.properties", 0)]
     {
         assert_eq!(misfits(&project.json(&format!("check {path}"))).len(), count, "{path}");

@@ -97,7 +97,7 @@ impl Requirement {
     }
 
     /// Whether a client belongs to one of the requirement's services, and is in force under one of its profiles.
-    pub(super) fn covers(&self, configured: &Client) -> bool {
+    pub(crate) fn covers(&self, configured: &Client) -> bool {
         let label = configured.profile();
         let is_active = |name: &String| match configured.layered() {
             Some(LayeredClient { declared: Some(declared), .. }) => declared.is_selected_by(name),

@@ -63,11 +63,6 @@ impl Finding {
                     "the profile {profile} sets it, but a start without a profile lacks it"
                 )));
             }
-            DowngradeReason::OnlyWithoutBases => {
-                self.fix = None;
-                self.advice = Advice::new("if other files are loaded first, declare them in [[properties]]");
-                self.corrections.clear();
-            }
             DowngradeReason::SecondReading => self.fix = None,
             DowngradeReason::OtherBrokers
             | DowngradeReason::RemovedSetting
@@ -116,7 +111,6 @@ impl DowngradeReason<'_> {
             Self::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
             Self::ProtocolIsFallback => (Severity::Info, "the protocol is a fallback"),
             Self::SetInProduction { .. } => (Severity::Info, "a production profile has the setting"),
-            Self::OnlyWithoutBases => (Severity::Info, "a file that may be loaded first ends the finding"),
             Self::SecondReading => (Severity::Warning, "the client may not get these settings"),
             Self::OtherLibrary => (Severity::Info, "the project names only another library"),
             Self::UncertainLimit => (Severity::Info, "the client is not known to have these limits"),

@@ -30,8 +30,6 @@ pub(crate) enum DowngradeReason<'a> {
     SetInProduction { profile: &'a str },
     /// The limits that a pause reaches are only assumed, or those of a consumer that may not be the input.
     UncertainLimit,
-    /// A fragment does not have the finding if it is loaded after its bases.
-    OnlyWithoutBases,
     /// The finding rests on a setting that the client is not known to get.
     SecondReading,
     /// The project names only another library than the Java client, in its settings or in a dependency file.

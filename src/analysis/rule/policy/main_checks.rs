@@ -42,7 +42,6 @@ const CLOSED_LIST: &[Row] = &[
     Row::Client(own_switch_may_cure, Action::Info("the application may have its own name for the key")),
     Row::Client(overlay_cures_a_value, Action::Info("an overlay replaces the value")),
     Row::Project(|reason| matches!(reason, DowngradeReason::SetInCode { .. })),
-    Row::Project(|reason| matches!(reason, DowngradeReason::OnlyWithoutBases)),
     // It is known not to apply.
     Row::Client(framework_commits_for_the_map, Action::Info("code passes these settings on")),
     Row::Client(is_not_created, Action::DropByDefault),

@@ -1,6 +1,7 @@
 //! Suppresses the findings in baseline files, and writes new baselines.
 
 use std::{
+    collections::HashSet,
     io,
     path::{Path, PathBuf},
     sync::Arc,
@@ -67,8 +68,18 @@ impl Pass {
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
-        let Self { run, unaffected, .. } = self;
+        let Self { run, unaffected, assumed, .. } = self;
         let lookup = &request.lookup;
+
+        // A new file can rename the clients of an assumed block, so their entries are for whole files.
+        let layered: HashSet<_> = assumed.files().collect();
+        for finding in run.report.findings.iter_mut().chain(&mut *unaffected).filter(|_| !layered.is_empty())
+        {
+            if layered.contains(&lookup.absolute(run.report.files[finding.file].source().name())) {
+                finding.reach.forget_declared_clients();
+            }
+        }
+
         // With a named baseline, writing only removes entries.
         let is_adding = baselines.write && baselines.known.is_none() && coverage == Coverage::NewFindings;
 

@@ -71,6 +71,7 @@ mod exactly_once;
 mod first_clients;
 mod gate_notices;
 mod guarantee_changes;
+pub(super) mod layouts;
 mod line_users;
 mod loss_comments;
 mod loss_report;

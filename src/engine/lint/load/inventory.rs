@@ -10,9 +10,11 @@ use std::{
 
 use super::{
     assemble::{Assemblies, AssemblyUnit, assemble, assembly_units_for},
+    assumed::{AssumedBlocks, AssumedOrder},
     coverage,
     declared::assemble_declared,
     families,
+    file_cache::file_cache,
     file_settings::NewFile,
     links,
     loaded::{Interest, LoadedFile, with_ids},
@@ -29,6 +31,7 @@ use crate::{
             file_request::FileRequest,
             files::{self, Input, InputSource},
             logs,
+            lookup::Lookup,
             rendering::{inputs, renders::Renders},
             task::Task,
         },
@@ -63,6 +66,8 @@ pub(crate) struct Inventory {
     declared: HashSet<String>,
     /// The `[[properties]]` blocks that were seen to have their files.
     pub(crate) matched_blocks: Vec<Arc<DeclaredBlock>>,
+    /// The blocks that were derived from the layout.
+    pub(crate) assumed: Arc<AssumedBlocks>,
     /// The names of the files that code passes to a client as they are.
     loaded_by_code: HashSet<String>,
     pub(crate) renders: Arc<Renders>,
@@ -85,7 +90,20 @@ impl Inventory {
         };
         extend(&mut inventory, notices)?;
         services::identify(&inventory.files, &inventory.renders, &inventory.cache);
+
+        let lookup = &request.lookup;
+        if !lookup.options().states_assumed_order
+            && let Some(order) = inventory.assumed_order(lookup)
+        {
+            lookup.notify_once("assumed order", |_| {
+                notices.closing_note(&format!("assumed {}", order.describe()));
+            });
+        }
         Ok(inventory)
+    }
+
+    pub(crate) fn assumed_order(&self, lookup: &Lookup) -> Option<AssumedOrder> {
+        AssumedOrder::of(&self.assumed, &self.files, lookup, &self.cache)
     }
 
     /// Like [`Self::read`], but with the output of Helm and Kustomize in place of their inputs.
@@ -139,8 +157,6 @@ impl Inventory {
 
         #[cfg(feature = "tree-sitter")]
         super::stray_keys::remove_stray_consumers(&mut inventory.files, &inventory.cache);
-        let Self { files, loaded_by_code, cache, .. } = &mut inventory;
-        super::fragments::add_bases(files, loaded_by_code, &request.lookup, cache);
         inventory.mark_affected(&bases);
         super::real_clients::link_real_clients(&mut inventory.files, &inventory.cache);
         inventory.links = links::resolve(&assemblies.links, &mut inventory.files, &inventory.by_name);
@@ -156,6 +172,7 @@ impl Inventory {
             by_name: HashMap::new(),
             declared: HashSet::new(),
             matched_blocks: Vec::new(),
+            assumed: Arc::default(),
             loaded_by_code: HashSet::new(),
             renders: Arc::clone(&request.lookup.renders),
             render_inputs: HashMap::new(),
@@ -177,8 +194,10 @@ impl Inventory {
 
         let paths = opened.iter().map(|file| &file.path).chain(partners).map(PathBuf::as_path);
         let mut assemblies = assemble(units, paths.clone(), cache);
-        self.declared = assemble_declared(paths, &mut assemblies, &request.lookup, cache, notices)?;
+        let (declared, assumed) = assemble_declared(paths, &mut assemblies, &request.lookup, cache, notices)?;
+        self.declared = declared;
         self.matched_blocks = take(&mut assemblies.matched_blocks);
+        self.assumed = assumed.into();
         request.lookup.warn_of_unknown_profiles(&assemblies.profiles, notices);
 
         let loaded_by_code = assemblies.by_file.values().flat_map(AssembledFile::files_loaded_by_code);
@@ -547,16 +566,4 @@ fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &File
     }
     used.retain(|path| !request.covers(path));
     sorted_unique(used)
-}
-
-pub(crate) fn file_cache(request: &FileRequest) -> Files {
-    let lookup = &request.lookup;
-    let files = Files::new(
-        Arc::clone(&lookup.file_system),
-        &lookup.here,
-        Arc::new(lookup.with_separate_notices()),
-        logs::parse,
-    );
-    let has_absolute_names = request.inputs.iter().any(|input| Path::new(&input.shown).is_absolute());
-    if has_absolute_names { files.with_absolute_names() } else { files }
 }

@@ -47,6 +47,8 @@ pub(crate) struct LoadedFile {
     pub(crate) is_in_listed_service: bool,
     /// The parts of the file that may hide a client. Set when the clients are assigned to services.
     pub(crate) unread_clients: OnceLock<Vec<(Gap, Arc<ClientIdentity>)>>,
+    /// The identity that a declared file would have without its block. Set when it is first needed.
+    pub(super) identity_alone: OnceLock<Box<ClientIdentity>>,
 }
 
 /// The facts about a client that depend on the request and on the other files.
@@ -125,6 +127,7 @@ impl LoadedFile {
             opens_listed_client: false,
             is_in_listed_service: false,
             unread_clients: OnceLock::new(),
+            identity_alone: OnceLock::new(),
         }
     }
 

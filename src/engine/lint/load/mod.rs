@@ -1,11 +1,13 @@
 //! Step 2: reads the requested files and their neighbours, and assembles their clients into an inventory.
 
 mod assemble;
+pub(crate) mod assumed;
 pub(super) mod coverage;
 pub(crate) mod declared;
 mod families;
+pub(super) mod file_cache;
 mod file_settings;
-mod fragments;
+pub(super) mod identity_alone;
 mod includes;
 pub(in crate::engine) mod inventory;
 pub(crate) mod library_of_file;

@@ -284,6 +284,11 @@ fn locate(
     }
 }
 
+/// Returns the identity of a plain file that is read alone.
+pub(super) fn identity_alone(file: &LoadedFile, files: &Files) -> ClientIdentity {
+    locate(file.parsed.whole(), None, false, file, files)
+}
+
 /// Returns the identity of a client that `[[properties]]` declares.
 fn declared_identity(part: &Client, declared: &DeclaredClient) -> ClientIdentity {
     let names = declared.name.iter().chain(part.layered().and_then(|client| client.name.as_ref()));

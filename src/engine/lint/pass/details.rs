@@ -8,7 +8,7 @@ use crate::{
         rows::ListedClient,
     },
     base::version::VersionSet,
-    engine::lint::boundary::ReadersAtRisk,
+    engine::lint::{boundary::ReadersAtRisk, load::assumed::AssumedOrder},
     kafka::Role,
 };
 
@@ -27,6 +27,7 @@ pub(crate) struct RunDetails {
     /// A file with the reason why its release was assumed, if users need that reason.
     #[cfg(feature = "system")]
     pub(crate) release_problem: Option<ReleaseProblem>,
+    pub(crate) assumed_order: Option<AssumedOrder>,
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,

@@ -99,7 +99,7 @@ impl FindingSettings {
 impl OwnerSettings {
     fn threshold(&self, finding: &Finding) -> Option<Severity> {
         let FileSettings { fail_on, selection, .. } = &*self.applied;
-        if !Rule::reports_requirement(finding.rule) {
+        if !Rule::reports_requirement(finding.rule) && !finding.withholds_proof {
             return *fail_on;
         }
         let threshold = fail_on.or(self.is_enforced.then_some(Severity::Error))?;

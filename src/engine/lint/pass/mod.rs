@@ -1,5 +1,6 @@
 //! Step 6: runs the earlier steps once, and merges their findings into a report.
 
+pub(super) mod assumed_order;
 mod declared_scope;
 pub(super) mod details;
 mod duplicates;

@@ -28,6 +28,7 @@ use crate::{
             Detail, Error, Notices,
             boundary::ReadersAtRisk,
             load::{
+                assumed::AssumedBlocks,
                 coverage::{WeakValue, weak_values},
                 inventory::Inventory,
                 loaded::{Interest, LoadedFile},
@@ -120,6 +121,7 @@ pub(crate) struct Pass {
     /// A pipeline of each client that has one, by the client's id.
     pub(crate) pipeline_members: HashMap<String, PipelineDeclaration>,
     pub(crate) renders: Arc<Renders>,
+    pub(crate) assumed: Arc<AssumedBlocks>,
     /// Warnings about the globs and profiles of requirements.
     pub(crate) requirement_warnings: Vec<String>,
     /// The results of the requirements in each loaded file.
@@ -174,7 +176,7 @@ impl Pass {
             piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.parsed)),
             differences: patch_differences(&inventory, context),
             incomplete: request.failed,
-            details: RunDetails::default(),
+            details: RunDetails { assumed_order: inventory.assumed_order(lookup), ..RunDetails::default() },
         };
 
         // List the clients, if the run needs them.
@@ -209,6 +211,7 @@ impl Pass {
             fits: WindowFits::default(),
             pipeline_members: boundary.members,
             renders: Arc::clone(&inventory.renders),
+            assumed: Arc::clone(&inventory.assumed),
             requirement_warnings: Vec::new(),
             evaluations,
             readers_at_risk,

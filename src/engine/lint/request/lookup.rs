@@ -24,6 +24,7 @@ use crate::{
     base::vfs::{Disk, FileSystem, Memory},
     engine::lint::{Error, Notices},
     input::assembly::{EditorTexts, Files},
+    input::declared::Layout,
     input::layout::SourceSet,
     input::layout::is_in_test_environment,
     kafka::Role,
@@ -54,6 +55,8 @@ pub struct Lookup {
     pub(crate) renders: Arc<super::rendering::renders::Renders>,
     /// For a base revision, the lookup of the current one.
     pub(crate) current: Option<Arc<Self>>,
+    /// In a comparison, the layered files of both revisions.
+    pub(crate) compared_layouts: Option<Arc<[Layout]>>,
     pub(crate) editor_texts: Option<Arc<EditorTexts>>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
@@ -107,6 +110,7 @@ impl Lookup {
             options: Arc::default(),
             renders: Arc::default(),
             current: None,
+            compared_layouts: None,
             editor_texts: None,
             roots: Arc::default(),
             exclusions: Arc::new(Gitignore::empty()),
@@ -126,7 +130,38 @@ impl Lookup {
         for source in sources {
             overlay.insert(self.here.join(source.name()), source.bytes());
         }
-        Self { file_system: Arc::new(overlay), ..self.clone() }
+        self.with_file_system(Arc::new(overlay))
+    }
+
+    /// Returns a copy that applies the same settings to other files.
+    pub(crate) fn with_file_system(&self, file_system: Arc<dyn FileSystem>) -> Self {
+        Self { file_system, ..self.clone() }
+    }
+
+    /// Returns the absolute form of a display path.
+    pub(crate) fn absolute(&self, name: &str) -> PathBuf {
+        normalize_path(self.here.join(name))
+    }
+
+    /// Returns the directory below which the file at an absolute path may have layers. An isolated run looks for none.
+    pub(crate) fn layout_root(&self, file: &Path) -> Option<PathBuf> {
+        let directory = file.parent().filter(|_| !self.isolated)?;
+        let project = self.project(directory).ok()?;
+        let mut candidates = [&*project.top]
+            .into_iter()
+            .chain(project.outermost_directory())
+            .chain([&*self.here])
+            .chain(self.roots.iter().map(PathBuf::as_path));
+        candidates.find(|root| root.parent().is_some() && directory.starts_with(root)).map(Path::to_owned)
+    }
+
+    /// Returns the directory of the `ackward.toml` in which a block for `file` belongs, whether or not that exists.
+    pub(crate) fn directory_for_blocks(&self, file: &Path) -> PathBuf {
+        let root = self.layout_root(file).unwrap_or_else(|| self.here.clone());
+        let start = if self.here.starts_with(&root) { &self.here } else { &root };
+        let configured =
+            self.project(start).ok().and_then(|project| project.outermost_directory().map(Path::to_owned));
+        configured.unwrap_or(root)
     }
 
     /// Sets the requested paths, which are relative to the working directory.
@@ -137,8 +172,9 @@ impl Lookup {
     /// Returns a copy that checks a base revision with the options of the `current` one.
     pub(crate) fn as_base_of(&self, current: &Self) -> Self {
         let options = Arc::clone(&current.options);
+        let compared_layouts = current.compared_layouts.clone();
         let current = Some(Arc::new(current.with_separate_notices()));
-        Self { options, current, ..self.with_separate_notices() }
+        Self { options, current, compared_layouts, ..self.with_separate_notices() }
     }
 
     pub(crate) const fn is_base_revision(&self) -> bool {

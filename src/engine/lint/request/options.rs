@@ -33,6 +33,8 @@ pub(crate) struct RunOptions {
     pub(crate) detail: Detail,
     /// Whether the output itself says which clients have an assumed release, so that no note needs to.
     pub(crate) names_assumed_release: bool,
+    /// Whether it also says that an order of loading was assumed.
+    pub(crate) states_assumed_order: bool,
     pub(crate) purpose: Purpose,
     /// Runs Helm and Kustomize. Only `--render` sets it.
     pub(crate) renderer: Option<Arc<Renderer>>,

@@ -24,6 +24,7 @@ use crate::{
     engine::lint::{
         Context, Lookup, Task,
         load::{
+            identity_alone::identities_alone,
             inventory::Inventory,
             loaded::{Interest, LoadedFile, with_ids},
             loader_index::LoaderIndex,
@@ -40,6 +41,8 @@ use crate::{
 pub(crate) struct DeployedClient {
     pub(crate) id: ClientId,
     pub(crate) listed: ListedClient,
+    /// For a declared client, the ids that its files would have as clients of their own.
+    pub(crate) ids_alone: Vec<String>,
     /// The client in the further declared environments that have the same window.
     pub(crate) merged: Vec<ClientId>,
     /// The further environments, branches and containers that have the same window. Their limits on a pause may differ.
@@ -202,6 +205,9 @@ impl DeployedClients {
                     consumers: consumers.iter().copied().map(with_task).collect(),
                     pairing,
                     has_affected_consumer,
+                    ids_alone: identities_alone(client_of(id), inventory)
+                        .map(|identity| identity.id(listed.role, listed.inner.clone()))
+                        .collect(),
                     listed,
                     merged: Vec::new(),
                     variants: Vec::new(),

@@ -29,6 +29,7 @@ use crate::{
         Error, NoNotices,
         load::{
             declared::lacks_files,
+            identity_alone::identities_alone,
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
             unread,
@@ -92,9 +93,9 @@ pub(crate) fn report(
         }
         if is_enforced {
             // Assembling the declared clients has already warned of these.
-            for unmatched in
-                layer.unmatched_declarations(|block| lacks_files(block, &inventory.matched_blocks, lookup))
-            {
+            for unmatched in layer.unmatched_declarations(|block| {
+                lacks_files(block, &inventory.matched_blocks, lookup, &inventory.cache)
+            }) {
                 add_finding(unmatched, layer, lookup, report, tasks)?;
             }
         }
@@ -147,7 +148,7 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
     for file in
         inventory.files.iter().filter(|file| file.interest != Interest::Excluded && !is_test(file, context))
     {
-        for (part, service) in clients(file) {
+        for (part, service) in clients(file, inventory) {
             let mentioned =
                 part.layered().into_iter().flat_map(|client| client.application.profiles.mentioned());
             let identities = file.unread_clients.get().into_iter().flatten().map(|(_, identity)| identity);
@@ -181,8 +182,11 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
     (projects, candidates, profiles)
 }
 
-/// Returns the read and unread clients of a file, each with its service.
-fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Client, ServiceName<'_>)> {
+/// Returns the read and unread clients of a file, once for each name of their services.
+fn clients<'a>(
+    file: &'a LoadedFile,
+    inventory: &'a Inventory,
+) -> impl Iterator<Item = (&'a Client, ServiceName<'a>)> {
     let parts = file.classification.zip_clients(&file.parsed).filter(|(part, kind)| {
         file.has_clients()
             && kind.roles() != [Role::Broker]
@@ -190,7 +194,11 @@ fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Client, ServiceName<'_>)
     });
     let unread = unread::required_unread_clients(file)
         .map(|(_, identity)| (file.parsed.whole(), identity.service_name()));
-    parts.map(|(part, _)| (part, part.identity().service_name())).chain(unread)
+    let read = parts.flat_map(|(part, _)| {
+        let identities = [&**part.identity()].into_iter().chain(identities_alone(part, inventory));
+        identities.map(move |identity| (part, identity.service_name()))
+    });
+    read.chain(unread)
 }
 
 /// Reports an empty selection at its line, and adds the configuration file to the report if it is not there yet.

@@ -9,6 +9,7 @@ use std::{
 use super::{
     context::Context,
     nested_settings::{hidden_by_role, overruled_releases},
+    undeclared_layers::ask_for_order,
 };
 use crate::{
     analysis::{
@@ -27,6 +28,7 @@ use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::lint::{
         load::{
+            identity_alone::identities_alone,
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
             overridden::Overridden,
@@ -48,7 +50,7 @@ use crate::{
 };
 
 /// Checks a file against its requirements. With `--fail-on-unchecked`, also reports each unchecked part as a
-/// finding.
+/// finding. Both decide whether an assumed order of loading may pass.
 pub(crate) fn check_requirements_and_gaps(
     inventory: &Inventory,
     id: FileId,
@@ -71,8 +73,17 @@ pub(crate) fn check_requirements_and_gaps(
     }
 
     let fails_on_gaps = lookup.fails_on_unchecked(&file.task.applied.project);
+    let questions = |by_part: &[PartRequirements]| -> Vec<_> {
+        let parts = file.parsed.parts().iter().enumerate().filter(|_| file.is_checked());
+        let asked = parts.filter_map(|(part, client)| {
+            let mut requirements = by_part.get(part).into_iter().flat_map(|part| &part.requirements);
+            let needs_proof = || fails_on_gaps || requirements.any(|requirement| requirement.covers(client));
+            ask_for_order(ClientId { file: id, part }, inventory, needs_proof)
+        });
+        asked.collect()
+    };
     if !(has_requirements || fails_on_gaps) || is_test(file, context) {
-        return Vec::new();
+        return questions(&[]);
     }
 
     let mut by_part = Vec::new();
@@ -112,6 +123,7 @@ pub(crate) fn check_requirements_and_gaps(
         findings.extend(check_requirements(&target, &options, &by_part, evaluation));
     }
     record_shortfalls(file, &findings, evaluation);
+    findings.extend(questions(&by_part));
     if is_excluded { Vec::new() } else { findings }
 }
 
@@ -190,7 +202,12 @@ fn select_requirements(
             .flatten()
             .collect(),
     };
-    let inherited = inherited.iter().map(|requirement| Arc::new(requirement.for_any_service()));
+    let by_file_name = identities_alone(part, inventory).flat_map(|alone| {
+        let selected = paths.iter().filter_map(|path| requirements_of(path, Some(alone.service_name())));
+        selected.flatten().filter(|requirement| !requirement.services.is_empty())
+    });
+    let inherited =
+        inherited.into_iter().chain(by_file_name).map(|requirement| Arc::new(requirement.for_any_service()));
 
     let selected = paths.iter().filter_map(|path| requirements_of(path, service)).flatten();
     let requirements = selected.chain(inherited).chain(lookup.options().required.clone());

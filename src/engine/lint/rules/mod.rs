@@ -19,3 +19,4 @@ pub(super) mod project_text;
 mod second_reading;
 pub(super) mod siblings;
 mod uncertain_library;
+pub(super) mod undeclared_layers;

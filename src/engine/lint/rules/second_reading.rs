@@ -1,23 +1,22 @@
 //! Checks a client a second time, with settings that it may get but is not known to.
 //!
-//! Those are the lines of a fragment's bases, the default of a placeholder, and the literal of an override. They prove no
-//! guarantee, so the first reading leaves them out. A mistake that they cause is still worth a warning.
+//! Those are the default of a placeholder, and the literal of an override. They prove no guarantee, so the first reading
+//! leaves them out. A mistake that they cause is still worth a warning.
 
 use crate::{
     analysis::{
-        finding::{Clause, Finding, Severity},
+        finding::{Finding, Severity},
         rule::{DowngradeReason, is_about_delivery},
     },
     base::{
         sort::group_by_key,
         source::{FileSpan, Source},
         stage::Stage,
-        text::join_and,
     },
     input::{
         client::{
-            Bases, BranchVariation, Client, ClientEntry, ClientLayer, EvidenceLevel, Inference, LayerOrigin,
-            LayerValue, LayeredClient, Override, ParsedFile, UnreadSource, attach, split_own_name,
+            BranchVariation, Client, ClientLayer, EvidenceLevel, Inference, LayerOrigin, LayerValue,
+            LayeredClient, Override, ParsedFile, UnreadSource, attach, split_own_name,
         },
         document::Syntax,
         evidence::Weakening,
@@ -30,11 +29,8 @@ pub(super) type Check<'a> = &'a dyn Fn(&ParsedFile) -> Vec<Finding>;
 
 /// Corrects the `findings` of a file by its second readings.
 pub(super) fn apply(findings: &mut Vec<Finding>, file: &ParsedFile, check: Check<'_>) {
-    add_weak_defaults(findings, file, check);
-    if let Some(bases) = file.whole().bases() {
-        let mut together = check(&bases.stacked);
-        add_weak_defaults(&mut together, &bases.stacked, check);
-        compare_with_bases(findings, bases, together);
+    for (index, part) in file.clients().iter().enumerate() {
+        add_new(findings, index, with_defaults(part, file, check));
     }
 
     for (index, part) in file.parts().iter().enumerate() {
@@ -44,12 +40,6 @@ pub(super) fn apply(findings: &mut Vec<Finding>, file: &ParsedFile, check: Check
         let by_file = group_by_key(literals.map(|line| (line.at.source.name(), line)));
         let added = by_file.into_iter().flat_map(|(_, lines)| with_overrides(&lines, client, file, check));
         add_new(findings, index, added.collect());
-    }
-}
-
-fn add_weak_defaults(findings: &mut Vec<Finding>, file: &ParsedFile, check: Check<'_>) {
-    for (index, part) in file.clients().iter().enumerate() {
-        add_new(findings, index, with_defaults(part, file, check));
     }
 }
 
@@ -77,7 +67,7 @@ fn places(finding: &Finding) -> impl Iterator<Item = &FileSpan> {
 }
 
 /// Turns a finding of a second reading into an inferred warning at `at`, without the places of that reading.
-fn infer_at(mut finding: Finding, at: FileSpan, inference: Inference) -> Finding {
+fn infer_at(mut finding: Finding, at: FileSpan) -> Finding {
     if finding.at.as_ref() != Some(&at) {
         finding.relabel("causes this");
     }
@@ -85,48 +75,7 @@ fn infer_at(mut finding: Finding, at: FileSpan, inference: Inference) -> Finding
     finding.related.clear();
 
     finding.downgrade(DowngradeReason::SecondReading);
-    Finding { evidence: EvidenceLevel::Inferred(inference), ..finding }
-}
-
-/// Lowers the findings that a fragment has only alone, and adds those that its lines cause only above its bases.
-fn compare_with_bases(findings: &mut Vec<Finding>, bases: &Bases, mut together: Vec<Finding>) {
-    for alone in &mut *findings {
-        match together.iter().find(|other| is_same(alone, other)) {
-            // Removing a line would bring back the value of a base.
-            Some(other) if other.fix.is_none() => alone.fix = None,
-            Some(_) => {}
-            None if bases.may_be_replaced || alone.severity == Severity::Info => {}
-            None => {
-                alone.evidence = EvidenceLevel::Inferred(Inference::UndeclaredBases);
-                alone.downgrade(DowngradeReason::OnlyWithoutBases);
-            }
-        }
-    }
-
-    together
-        .retain(|other| is_delivery_mistake(other) && !findings.iter().any(|alone| is_same(alone, other)));
-    for finding in together {
-        let lines = finding.keys.iter().filter_map(|key| bases.client().last(key));
-        let (own, inherited): (Vec<_>, Vec<_>) = lines.partition(ClientEntry::is_in_own_file);
-        // A value that is right by itself, such as `acks=all`, is the least likely cause.
-        let is_weak =
-            |entry: &&ClientEntry<'_>| Weakening::of(entry.key, entry.marked_value().trim()).is_some();
-        let Some(cause) = own.iter().find(is_weak).or(own.first()) else { continue };
-
-        let mut finding = infer_at(finding, cause.location(), Inference::UndeclaredBases);
-        finding.advise(Clause::Note(describe_assumed_lines(&inherited, bases)));
-        findings.push(finding);
-    }
-}
-
-fn describe_assumed_lines(inherited: &[ClientEntry<'_>], bases: &Bases) -> String {
-    let describe =
-        |line: &ClientEntry<'_>| format!("{} from {}:{}", line.key, line.source().name(), line.line);
-    let mut assumed: Vec<String> = inherited.iter().map(describe).collect();
-    if assumed.is_empty() {
-        assumed.extend(bases.files.iter().map(|base| base.name().to_owned()));
-    }
-    format!("this assumes that the client also gets {}", join_and(&assumed))
+    Finding { evidence: EvidenceLevel::Inferred(Inference::Override), ..finding }
 }
 
 /// Returns the mistakes of a plain client if its placeholders take their weak defaults, as in `${ACKS:1}`.
@@ -210,7 +159,7 @@ fn with_overrides(
             && is_delivery_mistake(&finding)
         {
             finding.at = finding.at.as_ref().and_then(override_at);
-            findings.push(infer_at(finding, at, Inference::Override));
+            findings.push(infer_at(finding, at));
         }
     }
     findings

@@ -28,7 +28,7 @@ use crate::{
     base::{version::VersionSet, vfs::FileSystem},
     engine::lint::{
         Check, Error, Notices, Progress, RunOptions,
-        load::inventory::file_cache,
+        load::file_cache::file_cache,
         pass::run::{Pass, Run},
         request::file_request::FileRequest,
     },

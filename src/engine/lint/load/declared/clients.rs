@@ -25,12 +25,12 @@ use crate::{
         assembly::{Assembly, Files},
         client::{
             Client, ClientEntry, ClientLayer, DeclaredClient, DeclaredFile, LayerSetting, LayeredClient,
-            ParsedFile, VaryingKey, flatten_alone, split_own_name,
+            ParsedFile, VaryingKey, flatten_alone,
         },
-        declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
-        document::{Document, Gap, GapKind, Syntax},
+        declared::{DeclaredBlock, DeclaredFiles, LoadOrder, as_intended, is_kafka_key},
+        document::{Gap, GapKind, Syntax},
     },
-    kafka::{KeyId, Role, is_known_setting},
+    kafka::{KeyId, Role},
     model::classify::{
         Kind, PrefixedKeys, classify, classify_client, clients_of_prefixes, may_tune_framework,
         role_of_own_lines, split_by_prefix,
@@ -317,15 +317,6 @@ impl ClientBuilder<'_> {
             role: None,
         }
     }
-}
-
-pub(super) fn is_kafka_key(key: &str) -> bool {
-    is_known_setting(key) || split_own_name(key).is_some()
-}
-
-/// Returns a file as its author sees it. A client reads no key of a UTF-16 file, but the keys still show the role.
-pub(super) fn as_intended(file: &Document) -> &Document {
-    file.decoded_as_utf16().unwrap_or(file)
 }
 
 /// Returns the framework, such as Streams, that all of a client's files configure together.

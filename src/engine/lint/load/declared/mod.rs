@@ -31,9 +31,10 @@
 
 mod blocks;
 mod clients;
+mod selection;
 mod shared_ids;
-pub(super) mod stack;
+mod stack;
 mod warnings;
 
-pub(super) use blocks::assemble_declared;
 pub(crate) use blocks::lacks_files;
+pub(super) use selection::assemble_declared;

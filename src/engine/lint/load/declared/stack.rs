@@ -1,4 +1,4 @@
-//! Stacks plain properties files into one client, for declared clients and for fragments.
+//! Stacks plain properties files into one declared client.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -14,7 +14,7 @@ use crate::{
 
 /// Returns one client with the lines of `files`, listed under `last`. Each file comes with whether it is the client's
 /// own. The others may also have settings for another role.
-pub(in super::super) fn stack_files<'a>(
+pub(super) fn stack_files<'a>(
     files: impl Iterator<Item = (&'a Document, bool)>,
     last: &Document,
     role: Option<Role>,
@@ -51,7 +51,7 @@ pub(super) fn remove_framework_keys(layers: &mut [ClientLayer]) {
 
 /// Links each line to the one that it overrides in an earlier layer, because removing it would bring that value back. A
 /// line with a malformed escape is never overridden, because its file does not load.
-pub(in super::super) fn link_overrides(layers: &mut [ClientLayer]) {
+pub(super) fn link_overrides(layers: &mut [ClientLayer]) {
     let mut earlier: HashMap<&str, Entry<'_>> = HashMap::new();
     for layer in layers {
         layer.settings.retain(|setting| earlier.get(&*setting.key).is_none_or(|entry| !entry.is_malformed));

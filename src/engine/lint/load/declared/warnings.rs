@@ -1,15 +1,14 @@
 //! Finds the mistakes in a declaration that would otherwise change its clients without a message.
 
-use std::{path::Path, sync::Arc};
+use std::sync::Arc;
 
-use super::clients::{as_intended, is_kafka_key};
 use crate::{
     engine::lint::request::files::named_input,
     engine::lint::request::lookup::Lookup,
     input::declared::DeclaredBlock,
     input::{
         assembly::Files,
-        declared::{DeclaredClients, DeclaredFiles, LoadOrder},
+        declared::{DeclaredClients, DeclaredFiles, LoadOrder, has_key, is_kafka_key},
     },
     workspace::project::FILE_NAME,
     workspace::project::ProjectError,
@@ -95,12 +94,6 @@ pub(super) fn reject_unlisted_environments(
         return Err(ProjectError { place: declared.block.origin.clone(), message });
     }
     Ok(())
-}
-
-fn has_key(path: &Path, files: &Files, is_wanted: impl Fn(&str) -> bool) -> bool {
-    files
-        .parsed(path)
-        .is_ok_and(|file| as_intended(file.document()).entries().any(|entry| is_wanted(entry.key)))
 }
 
 /// Describes an `[[override]]` that sets the release of a client's first own file, but misses the last, which decides.

@@ -1,0 +1,114 @@
+//! Reads what a file's own lines say about its use as a layer.
+
+use std::{path::Path, sync::Arc};
+
+use crate::{
+    engine::lint::request::lookup::Lookup,
+    input::{
+        assembly::Files,
+        client::split_own_name,
+        declared::is_kafka_key,
+        document::{Entry, Syntax},
+        evidence::Weakening,
+    },
+    kafka::{DeliveryUse, KeyId, Role, key},
+    model::classify::{Dialect, Kind, classify},
+};
+
+/// A properties file outside tests that may be a layer of a plain client.
+pub(super) struct PlainFile {
+    pub(super) role: Option<Role>,
+    pub(super) contents: Contents,
+    pub(super) has_address: bool,
+    pub(super) has_group: bool,
+    /// The delivery settings, in the order of their lines.
+    pub(super) delivery: Vec<DeliverySetting>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Contents {
+    /// Kafka's keys, but only under the application's own prefixes.
+    Prefixed,
+    /// Keys that show neither a role nor an address, and may be for something else.
+    Tuning,
+    Client,
+}
+
+pub(super) struct DeliverySetting {
+    pub(super) key: KeyId,
+    /// The setting, such as `acks=1`, if its value rules out idempotence.
+    pub(super) against_idempotence: Option<String>,
+}
+
+impl PlainFile {
+    pub(super) fn of(path: &Path, lookup: &Lookup, files: &Files) -> Option<Arc<Self>> {
+        struct Cached(Option<Arc<PlainFile>>);
+        files.cached(path, || Cached(Self::read(path, lookup, files).map(Arc::new))).0.clone()
+    }
+
+    fn read(path: &Path, lookup: &Lookup, files: &Files) -> Option<Self> {
+        let file = files.scan_parsed(path).ok()?;
+        if file.syntax() != Syntax::Properties || !file.parts().is_empty() {
+            return None;
+        }
+
+        let entries = || file.document().entries();
+        let has_value = |wanted| {
+            entries()
+                .any(|entry| key_of(entry.key) == Some(wanted) && !entry.marked_value().trim().is_empty())
+        };
+        let has_address = has_value(key::BOOTSTRAP_SERVERS);
+
+        let classification = classify(&file);
+        let is_client = |kind: Kind| {
+            kind.is_client() || matches!(kind, Kind::Role(Role::Streams) | Kind::Dialect(Dialect::Librdkafka))
+        };
+        let contents = match classification.kind {
+            kind if is_client(kind) && classification.is_prefixed => Contents::Prefixed,
+            Kind::Client if !has_address => Contents::Tuning,
+            kind if is_client(kind) => Contents::Client,
+            Kind::NotKafka if entries().any(|entry| key_of(entry.key).is_some()) => Contents::Tuning,
+            Kind::NotKafka if entries().any(|entry| is_kafka_key(entry.key)) => Contents::Prefixed,
+            _ => return None,
+        };
+
+        let configured = lookup.project(path.parent()?).ok()?.settings(path).role.value;
+        if configured.is_some_and(|role| !is_client(Kind::Role(role)))
+            || files.project().is_excluded_or_test(path)
+        {
+            return None;
+        }
+
+        Some(Self {
+            role: configured.or_else(|| classification.kind.role()),
+            contents,
+            has_address,
+            has_group: has_value(key::GROUP_ID),
+            delivery: entries().filter_map(DeliverySetting::of).collect(),
+        })
+    }
+
+    /// Whether the file can run alone, although it may have the `bases`.
+    pub(super) fn is_whole<'a>(&self, mut bases: impl Iterator<Item = &'a Self>) -> bool {
+        // A file with only an address has the role of its base.
+        let needs_group = self.role != Some(Role::Producer) && bases.any(|base| base.has_group);
+        self.has_address && (self.has_group || !needs_group)
+    }
+}
+
+impl DeliverySetting {
+    fn of(entry: Entry<'_>) -> Option<Self> {
+        let key = key_of(entry.key).or_else(|| Some(split_own_name(entry.key)?.1))?;
+        let is_limit =
+            key != key::ENABLE_IDEMPOTENCE && key != key::ENABLE_AUTO_COMMIT && key != key::ISOLATION_LEVEL;
+        let weakening = Weakening::of(key.name(), entry.marked_value().trim()).filter(|_| is_limit);
+        let against_idempotence = weakening.map(|weak| weak.setting);
+        let is_delivery = DeliveryUse::Code.includes(key.name()) || key == key::TRANSACTION_TIMEOUT_MS;
+        is_delivery.then_some(Self { key, against_idempotence })
+    }
+}
+
+/// Returns the Java client's key for a name of any library.
+fn key_of(name: &str) -> Option<KeyId> {
+    KeyId::named_in_any_family(name).next().map(KeyId::java_or_self)
+}
