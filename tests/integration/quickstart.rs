@@ -28,7 +28,7 @@ fn assert_status(project: &Project, command: &str, status: i32) {
     assert_eq!(run.status, status, "{command}\n{}{}", run.out, run.err);
 }
 
-/// Runs each `sh` block, and writes every other block to the file that its first line names.
+/// Runs each `sh` block, and looks for each `text` block in `ackward.toml`. Writes every other block to the file that its first line names.
 fn follow(page: &str) -> Project {
     let project = Project::new();
     project.git(&["init", "-q", "-b", "main"]);
@@ -40,6 +40,8 @@ fn follow(page: &str) -> Project {
                 let (command, status) = line.split_once("# exits with ").unwrap_or((line, "0"));
                 assert_status(&project, command, status.parse().unwrap());
             }
+        } else if language == "text" {
+            assert!(project.read("ackward.toml").contains(text), "{text}");
         } else {
             let name = text.lines().next().unwrap().strip_prefix("# ").unwrap();
             project.write(name, text);

@@ -76,7 +76,8 @@ fn create_config(spec: Option<&str>, working_dir: &Path, terminal: &mut Terminal
     let survey = Survey::of(working_dir, terminal)?;
     let client = spec.map(|spec| release::beyond_builds(spec, &survey)).transpose()?.flatten();
 
-    let text = init::text_with_client(&survey.summary(), client.as_deref());
+    let text =
+        init::text_with_client(&survey.summary(), client.as_deref()) + &init::text_of_blocks(&survey.blocks);
     create_new(&working_dir.join(FILE_NAME), text.as_bytes())
         .map_err(|error| Error::Mend { path: FILE_NAME.into(), error })?;
 
@@ -88,6 +89,7 @@ fn create_config(spec: Option<&str>, working_dir: &Path, terminal: &mut Terminal
     };
     let configurations = pluralize(survey.configurations, "client configuration");
     terminal.note(&format!("created {FILE_NAME}; {configurations} found{release}"));
+    describe_blocks(&survey.blocks, terminal);
 
     if client.is_some() {
         return Ok(());
@@ -103,4 +105,20 @@ fn create_config(spec: Option<&str>, working_dir: &Path, terminal: &mut Terminal
         ));
     }
     Ok(())
+}
+
+fn describe_blocks(blocks: &[init::SuggestedBlock], terminal: &mut Terminal) {
+    let in_doubt = blocks.iter().filter(|block| block.is_in_doubt).count();
+    if let written @ 1.. = blocks.len() - in_doubt {
+        let count = pluralize(written, "[[properties]] block");
+        terminal.note(&format!(
+            "wrote {count} for layered files; next, check the order of loading in {FILE_NAME}"
+        ));
+    }
+    if in_doubt > 0 {
+        let count = pluralize(in_doubt, "[[properties]] block");
+        terminal.note(&format!(
+            "left {count} commented out; the check fails until you settle that order in {FILE_NAME}"
+        ));
+    }
 }

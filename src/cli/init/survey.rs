@@ -11,7 +11,10 @@ use crate::{
     cli::{CliError, Terminal},
     engine::lint::{NoNotices, Overrides, Reading, ReleaseOrigin, ReleaseSelection, Scope, files},
     model::classify::{Kind, classify},
-    workspace::project::{FILE_NAME, init::RepositorySummary},
+    workspace::project::{
+        FILE_NAME,
+        init::{RepositorySummary, SuggestedBlock},
+    },
 };
 
 /// The maximum number of releases to list.
@@ -28,6 +31,8 @@ pub(super) struct Survey {
     /// The releases of the clients that were found, each with its source.
     of_clients: BTreeMap<String, Arc<str>>,
     unclear: Option<String>,
+    /// The blocks that the layout suggests for the files below the working directory.
+    pub(super) blocks: Vec<SuggestedBlock>,
 }
 
 impl Survey {
@@ -46,6 +51,10 @@ impl Survey {
         let mut survey = Self::default();
         let of_root =
             reading.lookup.settings_for(&files::named_input(&config, working_dir), &mut NoNotices)?;
+        // A block below a requirement is an error.
+        if !of_root.project.inherits_requirements() {
+            survey.blocks = suggest_blocks(&mut reading, working_dir);
+        }
         for settings in reading.tasks.iter().map(|task| &task.applied).chain([&of_root]) {
             survey.add_build(settings.default_releases());
         }
@@ -127,4 +136,18 @@ impl Survey {
         let more = and_more(releases.len() - named.len());
         Some((format!("{}{more}", named.join(", ")), "it differs by module".into()))
     }
+}
+
+fn suggest_blocks(reading: &mut Reading, working_dir: &Path) -> Vec<SuggestedBlock> {
+    let assumed = reading.take_assumed_blocks();
+    let below = assumed
+        .blocks
+        .iter()
+        .filter(|derived| derived.stacks.iter().flatten().all(|path| path.starts_with(working_dir)));
+    let suggested = below.map(|derived| {
+        let mut last_files = derived.stacks.iter().filter_map(|stack| stack.last());
+        let is_in_doubt = last_files.any(|path| assumed.doubt_about(path).is_some());
+        SuggestedBlock { text: derived.block.toml(working_dir), is_in_doubt }
+    });
+    suggested.collect()
 }

@@ -1,4 +1,4 @@
-//! Generates an initial `ackward.toml` for a repository: its release, and where to read more.
+//! Generates an initial `ackward.toml` for a repository: its release, its layers, and where to read more.
 
 use crate::base::{source::escaped, version::Version};
 
@@ -28,6 +28,32 @@ pub(crate) fn text_with_client(summary: &RepositorySummary, client: Option<&str>
          {}\n",
         release_lines(summary, client)
     )
+}
+
+/// A `[[properties]]` block that the layout suggests.
+pub(crate) struct SuggestedBlock {
+    pub(crate) text: String,
+    /// Whether a wrong order would hide a mistake, so that only the user may declare it.
+    pub(crate) is_in_doubt: bool,
+}
+
+/// Returns the end of `ackward.toml`, with the blocks. Those in doubt are comments.
+pub(crate) fn text_of_blocks(blocks: &[SuggestedBlock]) -> String {
+    let write = |block: &SuggestedBlock| {
+        if !block.is_in_doubt {
+            return format!(
+                "\n# Check this order of loading, which comes from the layout, and add any missing file. Later files win.\n{}",
+                block.text
+            );
+        }
+        let lines: Vec<_> = block.text.lines().map(|line| format!("#{line}\n")).collect();
+        format!(
+            "\n# If these files are loaded in this order, uncomment the block. Later files win.\n\
+             # Otherwise give each file that is loaded alone a block with only its path.\n{}",
+            lines.concat()
+        )
+    };
+    blocks.iter().map(write).collect()
 }
 
 fn release_lines(summary: &RepositorySummary, client: Option<&str>) -> String {

@@ -1,6 +1,7 @@
 //! Tests of `[[properties]]`.
 
 mod baseline_law;
+mod derived_blocks;
 mod edits;
 mod environments;
 mod exceptions;

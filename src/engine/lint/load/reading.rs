@@ -80,6 +80,18 @@ impl Reading {
         Ok((reading, clients))
     }
 
+    /// Returns the blocks that the layout suggests for the prepared files. Reading them then adds no note about that.
+    #[cfg(feature = "system")]
+    pub(crate) fn take_assumed_blocks(&mut self) -> super::assumed::AssumedBlocks {
+        let options = RunOptions { states_assumed_order: true, ..self.lookup.options().clone() };
+        self.lookup = self.lookup.clone().with_options(options);
+
+        let paths: Vec<_> = self.tasks.iter().map(|task| self.lookup.absolute(&task.input.shown)).collect();
+        let files = super::file_cache::cache_for(&self.lookup);
+        let paths = paths.iter().map(std::path::PathBuf::as_path);
+        super::assumed::AssumedBlocks::derive(paths, &std::collections::HashSet::new(), &self.lookup, &files)
+    }
+
     /// Maps over the files in order, in parallel if there are many.
     pub fn map_tasks<T: Send>(&self, notices: &mut dyn Notices, work: impl Fn(&Task) -> T + Sync) -> Vec<T> {
         parallel::map_with_progress(self.tasks.iter().collect(), notices, |task| work(task))
