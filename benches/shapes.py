@@ -170,6 +170,17 @@ def declared(n: int) -> Files:
     return own | {'ackward.toml': TOML + block, 'common.properties': 'bootstrap.servers=k:9092\nacks=all\n'}
 
 
+def layered(n: int) -> Files:
+    """Nothing declares the layers, and patterns can stand for them."""
+    own = {f's{i}/{env}producer.properties': f'client.id=s{i}\n' for i in range(n) for env in ('', 'dev/', 'prod/')}
+    return own | {'common/producer.properties': 'bootstrap.servers=k:9092\nacks=all\n'}
+
+
+def layered_literal(n: int) -> Files:
+    """One file of the directory has no layers, so each client needs a block of its own."""
+    return plain(n + 1) | {f'conf/p{i}-producer-prod.properties': 'linger.ms=5\n' for i in range(n)}
+
+
 def pipelines(n: int) -> Files:
     """Each service writes in transactions and has a saved window, and the next one reads its records."""
     path = 's{}/src/main/resources/application.yml'.format
@@ -302,6 +313,10 @@ SHAPES = {
     'blank-lines-hook': Shape(99_900, blank_lines, HOOK, lambda n: blank_lines(n, '')),
     'declared': Shape(100, declared, CHECK),
     'declared-hook': Shape(100, declared, HOOK, lambda n: {'common.properties': 'bootstrap.servers=k:9092\nacks=1\n'}),
+    'layered': Shape(100, layered, CHECK),
+    'layered-hook': Shape(100, layered, HOOK, lambda n: {'s0/prod/producer.properties': 'acks=1\n'}),
+    'layered-literal': Shape(100, layered_literal, CHECK),
+    'layered-literal-hook': Shape(100, layered_literal, HOOK, lambda n: {'conf/p0-producer-prod.properties': 'acks=1\n'}),
     'connectors': Shape(200, connectors, CHECK),
     'pipelines': Shape(50, pipelines, CHECK),
     'pipelines-hook': Shape(50, pipelines, HOOK, lambda n: {'s0/src/main/java/com/acme/Pub.java': PUB + '// edited\n'}),
