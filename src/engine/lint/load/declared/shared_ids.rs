@@ -16,6 +16,15 @@ pub(super) fn report_shared_ids(mut clients: Vec<&mut LayeredClient>) {
     // The requested files must not decide which service is the earlier one.
     clients.sort_by_cached_key(|client| client.declared.as_ref().map(|declared| declared.service.clone()));
 
+    // A base that may also run alone is no second service beside those that load it.
+    let all = clients.iter().filter_map(|client| client.declared.as_deref());
+    let bases: HashSet<_> = all
+        .flat_map(|client| &client.files)
+        .filter(|file| !file.is_own)
+        .map(|file| file.file.name().to_owned())
+        .collect();
+    clients.retain(|client| !bases.contains(client.file.name()));
+
     let mut first_uses = HashMap::new();
     let mut reported = HashSet::new();
     for client in clients {
