@@ -46,7 +46,7 @@ pub(super) fn ask_for_order(
     }
 
     let cause = doubt.map(|doubt| match doubt.kind {
-        DoubtKind::AlwaysReplaced(_) => doubt.key.name(),
+        DoubtKind::AlwaysReplaced(_) => doubt.key,
         DoubtKind::OwnAddress | DoubtKind::DefaultsFile => key::BOOTSTRAP_SERVERS.name(),
     });
     let own_lines = file.parsed.whole();
@@ -64,8 +64,8 @@ pub(super) fn ask_for_order(
 
 fn describe(Doubt { kind, base, key }: &Doubt) -> Details {
     let (variant, setting) = match kind {
-        DoubtKind::OwnAddress => (Variant::Address, key.name()),
-        DoubtKind::DefaultsFile => (Variant::Defaults, key.name()),
+        DoubtKind::OwnAddress => (Variant::Address, *key),
+        DoubtKind::DefaultsFile => (Variant::Defaults, *key),
         DoubtKind::AlwaysReplaced(setting) => (Variant::Replaced, &**setting),
     };
     let arguments = [(Argument::Path, escaped(base).to_string()), (Argument::Settings, setting.into())];

@@ -14,7 +14,6 @@ use crate::{
         declared::DerivedBlock,
         layout::{LoadRank, role_of_defaults},
     },
-    kafka::KeyId,
 };
 
 /// The reason why only the user can settle a client's order.
@@ -23,7 +22,7 @@ pub(crate) struct Doubt {
     pub(crate) kind: DoubtKind,
     /// The name of the base that has the setting.
     pub(crate) base: String,
-    pub(crate) key: KeyId,
+    pub(crate) key: &'static str,
 }
 
 #[derive(Clone, Debug)]

@@ -11,7 +11,7 @@ use crate::{
         document::{Entry, Syntax},
         evidence::Weakening,
     },
-    kafka::{DeliveryUse, KeyId, Role, key},
+    kafka::{DeliveryUse, KeyId, Role, is_known_setting, key},
     model::classify::{Dialect, Kind, classify},
 };
 
@@ -20,6 +20,7 @@ pub(super) struct PlainFile {
     pub(super) role: Option<Role>,
     pub(super) contents: Contents,
     pub(super) has_address: bool,
+    /// Whether it has a `group.id`, or the `application.id` that Streams uses as one.
     pub(super) has_group: bool,
     /// The delivery settings, in the order of their lines.
     pub(super) delivery: Vec<DeliverySetting>,
@@ -35,7 +36,7 @@ pub(super) enum Contents {
 }
 
 pub(super) struct DeliverySetting {
-    pub(super) key: KeyId,
+    pub(super) key: &'static str,
     /// The setting, such as `acks=1`, if its value rules out idempotence.
     pub(super) against_idempotence: Option<String>,
 }
@@ -67,7 +68,7 @@ impl PlainFile {
             kind if is_client(kind) && classification.is_prefixed => Contents::Prefixed,
             Kind::Client if !has_address => Contents::Tuning,
             kind if is_client(kind) => Contents::Client,
-            Kind::NotKafka if entries().any(|entry| key_of(entry.key).is_some()) => Contents::Tuning,
+            Kind::NotKafka if entries().any(|entry| is_known_setting(entry.key)) => Contents::Tuning,
             Kind::NotKafka if entries().any(|entry| is_kafka_key(entry.key)) => Contents::Prefixed,
             _ => return None,
         };
@@ -83,7 +84,7 @@ impl PlainFile {
             role: configured.or_else(|| classification.kind.role()),
             contents,
             has_address,
-            has_group: has_value(key::GROUP_ID),
+            has_group: has_value(key::GROUP_ID) || entries().any(|entry| entry.key == "application.id"),
             delivery: entries().filter_map(DeliverySetting::of).collect(),
         })
     }
@@ -98,13 +99,14 @@ impl PlainFile {
 
 impl DeliverySetting {
     fn of(entry: Entry<'_>) -> Option<Self> {
-        let key = key_of(entry.key).or_else(|| Some(split_own_name(entry.key)?.1))?;
-        let is_limit =
-            key != key::ENABLE_IDEMPOTENCE && key != key::ENABLE_AUTO_COMMIT && key != key::ISOLATION_LEVEL;
-        let weakening = Weakening::of(key.name(), entry.marked_value().trim()).filter(|_| is_limit);
-        let against_idempotence = weakening.map(|weak| weak.setting);
-        let is_delivery = DeliveryUse::Code.includes(key.name()) || key == key::TRANSACTION_TIMEOUT_MS;
-        is_delivery.then_some(Self { key, against_idempotence })
+        let known = key_of(entry.key).or_else(|| Some(split_own_name(entry.key)?.1));
+        let mut delivery_keys = DeliveryUse::Code.keys().chain([key::TRANSACTION_TIMEOUT_MS.name()]);
+        let key = delivery_keys.find(|key| *key == known.map_or(entry.key, |known| known.name()))?;
+
+        let limits = [key::ACKS, key::RETRIES, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION];
+        let is_limit = known.is_some_and(|known| limits.contains(&known));
+        let weakening = Weakening::of(key, entry.marked_value().trim()).filter(|_| is_limit);
+        Some(Self { key, against_idempotence: weakening.map(|weak| weak.setting) })
     }
 }
 
