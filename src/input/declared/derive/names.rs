@@ -6,7 +6,10 @@ use std::{
 };
 
 use crate::{
-    base::{source::file_name, stage::Stage},
+    base::{
+        source::file_name,
+        stage::{Stage, means_production},
+    },
     input::layout::{StagedName, is_shared_name, role_of_defaults},
 };
 
@@ -130,13 +133,15 @@ fn find_environments<'a>(paths: impl Iterator<Item = Directories<'a>>) -> HashSe
 
     let is_stage = |name: &&str| {
         let stem = name.trim_end_matches(|last: char| last.is_ascii_digit()).to_ascii_lowercase();
-        stem == "live" || Stage::of_exact_name(&stem) != Stage::Unnamed
+        stem == "live"
+            || means_production(name) == Some(true)
+            || Stage::of_exact_name(&stem) != Stage::Unnamed
     };
     let mut environments = HashSet::new();
     for names in siblings.into_values() {
         let staged =
             names.iter().filter(|name| is_stage(name) || Stage::of_any_word(name) != Stage::Unnamed).count();
-        let are_stages = staged > 1 && staged * 2 >= names.len();
+        let are_stages = staged == names.len() || (staged > 1 && staged * 2 >= names.len());
         environments.extend(names.into_iter().filter(|name| are_stages || is_stage(name)));
     }
     environments
