@@ -33,7 +33,7 @@ fn blocks_for(paths: &str) -> Vec<String> {
 
 #[test]
 fn placeholders_stand_for_what_varies() {
-    let cases: [(&str, &[&str]); 10] = [
+    let cases: [(&str, &[&str]); 11] = [
         ("a/%! b/%!", &[]),
         ("common/%! a/%", &["common/% a/%"]),
         ("common/%! a/% b/% a/prod/%", &["common/% {service}/% {service}/{env}/%"]),
@@ -41,7 +41,11 @@ fn placeholders_stand_for_what_varies() {
         ("common/%! dev/% sit/% prod-eu/%", &["common/% {env}/%"]),
         ("common/%! local-delivery/% billing/%", &["common/% {service}/%"]),
         ("%! %.prod", &["% %.{env} in default prod"]),
-        ("common/%! dev/%", &["common/% {env}/% in dev"]),
+        ("common/%! dev-eu/%", &["common/% {env}/%"]),
+        (
+            "%! prod-eu/% tools/consumer.properties! tools/consumer-dev.properties",
+            &["% {env}/% in default prod-eu", "tools/consumer.properties tools/consumer-{env}.properties"],
+        ),
         (
             "common/%! common/consumer.properties! a/% b/consumer.properties",
             &["common/{name}.properties {service}/{name}.properties"],

@@ -349,3 +349,47 @@ fn a_baseline_outlasts_a_new_file_that_renames_the_assumed_clients() {
     project.write(MAIL, TUNING);
     project.run_line("check --baseline ackward-baseline.json").assert_status(0);
 }
+
+#[test]
+fn a_shared_file_stays_a_client_if_its_fragments_cannot_stand_for_it() {
+    let weak = ["idempotence-silently-off kafka.properties:2"];
+    let consumer = "group.id=a\n";
+    for (path, text, is_client) in [
+        ("a/kafka.properties", consumer, true),
+        ("a/kafka.properties", "acks=all\n", false),
+        ("dev/kafka.properties", "acks=all\n", true),
+        ("prod/kafka.properties", "acks=all\n", false),
+    ] {
+        let project = repository(&[("common/kafka.properties", WEAK_BASE), (path, text)]);
+        assert_eq!(failing(&project, "check") == weak, is_client, "{path}: {text}");
+    }
+}
+
+#[test]
+fn a_few_keys_of_streams_are_a_layer_too() {
+    let base = "bootstrap.servers=k:9092\napplication.id=a\nprocessing.guarantee=exactly_once_v2\n";
+    let before = [RELEASE, ("streams.properties", base)];
+    let weaker = "processing.guarantee=at_least_once\n";
+    for (text, is_layer) in [
+        (weaker.to_owned(), true),
+        (format!("{weaker}{ADDRESS}"), true),
+        (format!("{weaker}{ADDRESS}application.id=b\n"), false),
+    ] {
+        let project = crate::hook::staged(&before, &[("prod/streams.properties", &text)]);
+        assert_eq!(project.run_line("check").out.contains(ASSUMED), is_layer, "{text}");
+        assert_eq!(failing(&project, "check").len(), usize::from(is_layer && text != weaker), "{text}");
+    }
+    assert!(outcome(&before, &[("prod/streams.properties", weaker)]).starts_with("guarantee-lost"));
+}
+
+#[test]
+fn a_base_shares_no_transactional_id_with_its_own_fragment() {
+    let project = repository(&[
+        ("producer.properties", "bootstrap.servers=k:9092\ntransactional.id=a\n"),
+        (ORDERS, TUNING),
+    ]);
+    assert_eq!(failing(&project, "check"), [""; 0]);
+
+    project.write(MAIL, TUNING);
+    assert_eq!(failing(&project, "check"), ["transactional-id-shared producer.properties:2"]);
+}

@@ -10,7 +10,8 @@ use super::plain_file::{Contents, PlainFile};
 use crate::{
     base::{
         sort::{group_by_key, sorted_unique},
-        source::file_name,
+        source::{file_name, relative_path},
+        stage::Stage,
         vfs::FileKind,
     },
     engine::lint::{
@@ -219,6 +220,7 @@ impl Survey<'_> {
             let loaded_last = match above.get(path) {
                 None => LoadedLast::Always,
                 Some(_) if uses.loaded_by_code.contains(path) || self.is_declared(path) => LoadedLast::Never,
+                Some(above) if !self.stand_for(above, path, file.role) => LoadedLast::Always,
                 Some(above) if rank.is_shared() => self.use_of_shared_file(path, above, !bases.is_empty()),
                 Some(above) if self.may_run_alone(&file, &bases, above) => LoadedLast::Always,
                 Some(_) => LoadedLast::Possibly,
@@ -226,6 +228,23 @@ impl Survey<'_> {
             Some((path.clone(), LayerFile { bases, rank, role: file.role, loaded_last }))
         };
         fragments.keys().chain(above.keys().copied()).filter_map(describe).collect()
+    }
+
+    /// Whether the files `above` a base can be all of its clients. They cannot if they lack one of its roles, or if only
+    /// the base may be for production.
+    fn stand_for(&self, above: &[&Path], base: &Path, role: Option<Role>) -> bool {
+        let roles: Vec<_> = above.iter().filter_map(|path| self.plain(path)?.role).collect();
+        let is_covered =
+            |needed| roles.iter().any(|role| [needed, Role::Shared, Role::Streams].contains(role));
+        let has_all_roles = roles.is_empty()
+            || match role {
+                Some(Role::Shared) => is_covered(Role::Producer) && is_covered(Role::Consumer),
+                role => role.is_none_or(is_covered),
+            };
+
+        let is_early =
+            |path: &&Path| Stage::preferring_production(&relative_path(path, self.root)).is_early();
+        has_all_roles && (is_early(&base) || !above.iter().all(is_early))
     }
 
     /// Whether a base outside shared directories may also be loaded without the files `above` it.
