@@ -373,11 +373,8 @@ impl FileSettings {
 ///
 /// The `--complete` flag is always enough. If `complete` comes from a nested `ackward.toml`, the enclosing project
 /// whose requirements the file inherits must set it too.
-pub(crate) fn is_complete_for_requirements(applied: &FileSettings, path: &Path) -> bool {
-    applied.complete
-        && (matches!(applied.settings.complete.by, SettingSource::Flag(_))
-            || applied
-                .project
-                .requiring_ancestor(path)
-                .is_none_or(|outer| outer.settings(path).complete.value))
+pub(crate) fn is_complete_for_requirements(settings: &Settings, project: &Project, path: &Path) -> bool {
+    settings.complete.value
+        && (matches!(settings.complete.by, SettingSource::Flag(_))
+            || project.requiring_ancestor(path).is_none_or(|outer| outer.settings(path).complete.value))
 }

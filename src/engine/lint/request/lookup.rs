@@ -41,7 +41,7 @@ pub struct Lookup {
     /// The working directory.
     pub here: PathBuf,
     pub(crate) isolated: bool,
-    overrides: Overrides,
+    pub(super) overrides: Overrides,
     pub(crate) file_system: Arc<dyn FileSystem>,
     /// The profiles selected with `--profile`.
     pub(crate) profiles: Option<Vec<String>>,

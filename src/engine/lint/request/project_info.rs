@@ -107,8 +107,9 @@ impl ProjectInfo for Lookup {
     }
 
     fn is_complete(&self, file: &Path) -> bool {
-        let applied = self.settings_for(&files::named_input(file, &self.here), &mut NoNotices);
-        applied.is_ok_and(|applied| is_complete_for_requirements(&applied, file))
+        // This does not use `settings_for`, which would search the build files for a release.
+        let Some(Ok(project)) = file.parent().map(|directory| self.project(directory)) else { return false };
+        is_complete_for_requirements(&self.overrides.apply_to(project.settings(file)), &project, file)
     }
 
     fn given_role(&self, file: &Path) -> Option<Role> {

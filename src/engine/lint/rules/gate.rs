@@ -119,7 +119,9 @@ pub(crate) fn check_requirements_and_gaps(
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
         let target = context.target(&file.task, &file.rule_input(id), file.task.applied.clients);
         let mut options = context.options(&file.task);
-        options.complete &= is_complete_for_requirements(&file.task.applied, Path::new(file.name()));
+        let applied = &file.task.applied;
+        options.complete &=
+            is_complete_for_requirements(&applied.settings, &applied.project, Path::new(file.name()));
         findings.extend(check_requirements(&target, &options, &by_part, evaluation));
     }
     record_shortfalls(file, &findings, evaluation);
