@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use super::entry::{BaselineRoot, Known};
 use crate::{
     analysis::{
-        finding::{AffectedClients, FileId, Finding, short_digest},
+        finding::{AffectedClients, ClientId, FileId, Finding, short_digest},
         report::{Report, client_names::ClientNames},
         rule::former_ids::{current_and_former_ids, may_share_entry},
     },
@@ -112,6 +112,7 @@ pub(super) fn match_findings(
     }
 
     cover_split_findings(report, current_entries, &mut covered);
+    cover_other_declared_clients(unused, report, current_entries, &mut covered);
     covered
 }
 
@@ -121,6 +122,37 @@ fn cover_split_findings(report: &Report, current_entries: &[Known], covered: &mu
     let mistakes = findings.map(|(index, finding)| ((&current_entries[index], finding.span()), index));
     for (_, indexes) in group_by_key(mistakes) {
         if indexes.iter().any(|index| covered[*index]) {
+            for index in indexes {
+                covered[index] = true;
+            }
+        }
+    }
+}
+
+/// Covers a finding of declared clients if the same mistake at its place is covered by an entry that names no clients. That
+/// entry is for the whole file, although its clients may now word the finding differently.
+fn cover_other_declared_clients(
+    entries: &BTreeMap<Known, usize>,
+    report: &Report,
+    current_entries: &[Known],
+    covered: &mut [bool],
+) {
+    let unlimited = entries.keys().filter(|entry| entry.reach.declared().is_empty());
+    let unlimited: HashSet<_> = unlimited.map(|entry| (&entry.path, &entry.rule, &entry.keys)).collect();
+
+    let is_declared = |ClientId { file, part }| {
+        report.files.contains(file)
+            && report.file(file).parsed.parts().get(part).is_some_and(|client| client.declared().is_some())
+    };
+    // Two findings of requirements at one place may be about different demands.
+    let findings = report.findings.iter().enumerate();
+    let findings = findings.filter(|(_, finding)| finding.shortfall.is_none() && is_declared(finding.client));
+    let mistakes = findings.map(|(index, finding)| {
+        let Known { path, rule, keys, reach, .. } = &current_entries[index];
+        (((path, rule, keys), &reach.causes, finding.span()), index)
+    });
+    for ((mistake, ..), indexes) in group_by_key(mistakes) {
+        if unlimited.contains(&mistake) && indexes.iter().any(|index| covered[*index]) {
             for index in indexes {
                 covered[index] = true;
             }
