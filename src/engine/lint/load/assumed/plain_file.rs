@@ -64,8 +64,15 @@ impl PlainFile {
         let is_client = |kind: Kind| {
             kind.is_client() || matches!(kind, Kind::Role(Role::Streams) | Kind::Dialect(Dialect::Librdkafka))
         };
+        // An address under a prefix such as `producer.` shows that the application removes that prefix.
+        let is_prefixed_address =
+            |entry: Entry<'_>| entry.key.ends_with(".bootstrap.servers") && is_kafka_key(entry.key);
+        let has_only_prefixes =
+            entries().any(is_prefixed_address) && entries().all(|entry| key_of(entry.key).is_none());
         let contents = match classification.kind {
-            kind if is_client(kind) && classification.is_prefixed => Contents::Prefixed,
+            kind if is_client(kind) && (classification.is_prefixed || has_only_prefixes) => {
+                Contents::Prefixed
+            }
             Kind::Client if !has_address => Contents::Tuning,
             kind if is_client(kind) => Contents::Client,
             Kind::NotKafka if entries().any(|entry| is_known_setting(entry.key)) => Contents::Tuning,
