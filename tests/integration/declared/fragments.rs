@@ -393,3 +393,35 @@ fn a_base_shares_no_transactional_id_with_its_own_fragment() {
     project.write(MAIL, TUNING);
     assert_eq!(failing(&project, "check"), ["transactional-id-shared producer.properties:2"]);
 }
+
+#[test]
+fn an_entry_for_a_whole_file_covers_a_finding_that_its_environments_word_differently() {
+    let entry = format!(
+        r#"{{"version": 1, "findings": [{{"path": "{ORDERS}", "rule": "misspelt-key", "role": "producer", "keys": {{"lingr.ms": "7"}}}}]}}"#
+    );
+    let project = repository(&[
+        ("known.json", &entry),
+        (COMMON, ADDRESS),
+        (ORDERS, "lingr.ms=7\n"),
+        ("orders/dev/producer.properties", TUNING),
+        ("orders/prod/producer.properties", "client.id=a\n"),
+    ]);
+    assert_eq!(failing(&project, "check").len(), 2);
+    project.run_line("check --baseline known.json").assert_status(0);
+}
+
+#[test]
+fn one_key_of_librdkafka_hides_no_layered_java_client() {
+    let project = repository(&[(COMMON, ADDRESS), (ORDERS, "compression.codec=gzip\nacks=1\n")]);
+    for command in ["check", "check --client 3.9.1"] {
+        let findings = failing(&project, command);
+        assert!(findings.contains(&"idempotence-silently-off producer.properties:2".into()), "{findings:?}");
+    }
+}
+
+#[test]
+fn a_file_with_only_prefixed_keys_and_their_address_is_no_fragment() {
+    let own = "producer.bootstrap.servers=k:9092\nproducer.acks=1\n";
+    let project = repository(&[(COMMON, "enable.idempotence=true\n"), (ORDERS, own)]);
+    assert_eq!(failing(&project, "check"), ["idempotence-silently-off producer.properties:2"]);
+}

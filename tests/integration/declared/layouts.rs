@@ -128,7 +128,7 @@ fn a_client_of_librdkafka_is_stacked_too() {
     let project = Project::repository(&[
         CONFIG,
         (COMMON, WEAK),
-        (ORDERS, "queue.buffering.max.kbytes=5000\nenable.idempotence=true\n"),
+        (ORDERS, "queue.buffering.max.kbytes=5000\nstatistics.interval.ms=100\nenable.idempotence=true\n"),
     ]);
     assert_eq!(project.json("guarantees")["clients"][0]["library"], "librdkafka");
     assert_eq!(project.json("check")["findings"][0]["path"], COMMON);

@@ -11,12 +11,12 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::{ClientLibrary, ParsedFile},
+        client::{ClientLibrary, LayeredClient, ParsedFile, flatten_alone},
         layout::{SourceSet, has_jvm_build_file, module_of},
     },
     model::{
-        classify::{Classification, count_inherited_keys, count_librdkafka_keys},
-        family::is_librdkafka_by_keys_alone,
+        classify::{Classification, classify, count_inherited_keys, count_librdkafka_keys},
+        family::{is_librdkafka_by_keys_alone, may_configure_librdkafka},
     },
     workspace::{build_files::bindings::release_of, project::SettingSource},
 };
@@ -29,6 +29,17 @@ pub(super) fn library_of(
     lookup: &Lookup,
     files: &Files,
 ) -> FileLibrary {
+    // A declared client is judged as one file with all of its lines.
+    for part in file.parts().iter().filter(|part| part.declared().is_some()) {
+        let Some(client) = part.layered().filter(|_| may_configure_librdkafka(part)) else { continue };
+        let lines = LayeredClient::of_files(file.document(), client.layers.clone());
+        let stacked = ParsedFile::from(flatten_alone(file.whole(), lines));
+        let library = library_of(&stacked, &classify(&stacked), applied, lookup, files);
+        if library != FileLibrary::ByContents {
+            return library;
+        }
+    }
+
     if !is_librdkafka_by_keys_alone(file, classification) {
         return FileLibrary::ByContents;
     }

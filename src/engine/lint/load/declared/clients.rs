@@ -14,7 +14,7 @@ use crate::{
     },
     engine::lint::{
         Error, NoNotices,
-        load::families::assign_families,
+        load::{families::assign_families, library_of_file::library_of},
         request::{
             files::{named_input, read_error},
             lookup::Lookup,
@@ -192,6 +192,12 @@ impl ClientBuilder<'_> {
 
         let file = &ParsedFile::from(whole.clone());
         let classification = classify(file);
+        let library = library_of(file, &classification, &task.applied, self.lookup, self.files);
+        if library.is_java() || task.forces_java_client(file, &classification) {
+            declared.role = role.or_else(|| task.classify_as_java_client(file).kind.role());
+            return (Vec::from_iter(whole.layered().cloned()), Vec::new());
+        }
+
         let split = assign_families(file, task, self.lookup, self.files)
             .or_else(|| split_by_prefix(file, &classification, false));
         if let Some(split) = split {
