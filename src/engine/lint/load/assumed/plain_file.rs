@@ -48,7 +48,7 @@ impl PlainFile {
     }
 
     fn read(path: &Path, lookup: &Lookup, files: &Files) -> Option<Self> {
-        let file = files.scan_parsed(path).ok()?;
+        let file = files.parsed(path).ok()?;
         if file.syntax() != Syntax::Properties || !file.parts().is_empty() {
             return None;
         }
