@@ -1,6 +1,10 @@
 //! Finds the clients of a repository, and the releases that its build files name.
 
-use std::{collections::BTreeMap, path::Path, sync::Arc};
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::Path,
+    sync::Arc,
+};
 
 use crate::{
     base::{
@@ -140,14 +144,18 @@ impl Survey {
 
 fn suggest_blocks(reading: &mut Reading, working_dir: &Path) -> Vec<SuggestedBlock> {
     let assumed = reading.take_assumed_blocks();
+    // The blocks that the question names stay comments together, so that it is the same afterwards.
+    let doubted: Vec<_> =
+        assumed.files().filter(|path| assumed.doubt_about(path).is_some()).cloned().collect();
+    let in_doubt: HashSet<_> = assumed.blocks_of(&doubted).into_iter().map(Arc::as_ptr).collect();
+
     let below = assumed
         .blocks
         .iter()
         .filter(|derived| derived.stacks.iter().flatten().all(|path| path.starts_with(working_dir)));
-    let suggested = below.map(|derived| {
-        let mut last_files = derived.stacks.iter().filter_map(|stack| stack.last());
-        let is_in_doubt = last_files.any(|path| assumed.doubt_about(path).is_some());
-        SuggestedBlock { text: derived.block.toml(working_dir), is_in_doubt }
+    let suggested = below.map(|derived| SuggestedBlock {
+        text: derived.block.toml(working_dir),
+        is_in_doubt: in_doubt.contains(&Arc::as_ptr(&derived.block)),
     });
     suggested.collect()
 }

@@ -114,6 +114,19 @@ fn init_leaves_a_block_in_doubt_to_the_user() {
 }
 
 #[test]
+fn the_block_of_a_base_stays_a_comment_with_the_blocks_that_load_it() {
+    let project = Project::repository(&[
+        ("consumer.properties", "bootstrap.servers=k:9092\ngroup.id=a\nenable.auto.commit=false\n"),
+        ("a/consumer.properties", ADDRESS),
+        ("b/consumer.properties", "group.id=b\n"),
+    ]);
+    let before = project.json("check --client 3.9.1")["findings"].clone();
+    project.run_line("init --client 3.9.1").assert_status(0);
+    assert!(!project.read("ackward.toml").contains("\n[[properties]]"));
+    assert_eq!(project.json("check")["findings"], before);
+}
+
+#[test]
 fn init_in_a_subdirectory_writes_only_the_blocks_that_it_may() {
     for (outer, count) in [("", 1), ("[[require]]\nguarantees = ['acks-all']\n", 0)] {
         let project = Project::repository(&[("ackward.toml", outer)]);
