@@ -93,3 +93,10 @@ fn the_fix_writes_the_most_retries_that_the_release_accepts() {
         assert!(project.read("producer.properties").ends_with(&format!("\nretries={most}\n")), "{client}");
     }
 }
+
+#[test]
+fn json_keeps_the_number_of_retries_apart_from_the_times() {
+    let limit = limit_of_retries(&producer("3.9.1", "retries=3\n")).unwrap();
+    assert_eq!(limit["retries"], serde_json::json!({"current": 3, "required": 2_147_483_647}));
+    assert_eq!([&limit["current_ms"], &limit["required_ms"]], [&Value::from(560), &Value::Null]);
+}

@@ -9,8 +9,8 @@ use schemars::{Schema, schema_for};
 use self::shape::{
     ActionJson, AdviceJson, Answers, AssessmentJson, ConstraintJson, CrossingJson, CrossingSideJson,
     ExcessJson, InputLimitsJson, InputsJson, LatenciesJson, NoteJson, OriginsJson, Output, PauseLimitJson,
-    PauseLimitsJson, RaisedJson, RemedyJson, RowJson, SharesJson, TimeoutProblemJson, TxnWindowJson,
-    VariationJson, VariedValueJson,
+    PauseLimitsJson, RaisedJson, RemedyJson, RetriesJson, RowJson, SharesJson, TimeoutProblemJson,
+    TxnWindowJson, VariationJson, VariedValueJson,
 };
 use super::messages;
 use crate::{
@@ -119,7 +119,11 @@ fn pause_limits_json(solution: &Solution) -> Option<PauseLimitsJson> {
         path: limit.path,
         key: limit.key,
         current_ms: limit.current,
-        required_ms: limit.required,
+        required_ms: if limit.retries.is_some() { None } else { limit.required },
+        retries: limit
+            .retries
+            .zip(limit.required)
+            .map(|(current, required)| RetriesJson { current, required: required.get() }),
     });
     Some(PauseLimitsJson { longest_pause_ms: reached.longest_pause, limits: limits.collect() })
 }

@@ -102,8 +102,19 @@ pub(super) struct PauseLimitJson {
     pub key: String,
     /// The current value; for `retries`, the shortest time that they last.
     pub current_ms: Millis,
-    /// A value that is enough, which for `retries` is their number; null if the broker sets the session, or accepts none that is long enough.
+    /// A value that is enough; null for `retries`, and if the broker sets the session, or accepts none that is long enough.
     pub required_ms: Option<Millis>,
+    /// Only for a setting that is a number of retries.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub retries: Option<RetriesJson>,
+}
+
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "Retries")]
+pub(super) struct RetriesJson {
+    pub current: i64,
+    /// A number that is enough.
+    pub required: i64,
 }
 
 /// The recommended action for the timeout.
