@@ -278,6 +278,23 @@ fn every_consumer_beside_the_only_producer_is_a_possible_input_unless_one_is_nam
 }
 
 #[test]
+fn a_second_producer_takes_only_the_consumer_that_is_named_like_it() {
+    const INPUT: &str = "orders/input.properties";
+    let project = Project::repository(&[
+        ("ackward.toml", &config("", LOOP)),
+        (WRITER, &producer()),
+        (INPUT, &consumer("orders", "")),
+        ("orders/audit-producer.properties", "bootstrap.servers=k:9092\nacks=all\n"),
+        ("orders/audit-consumer.properties", &consumer("audit", "")),
+    ]);
+    assert_eq!(limited_files(&project), [INPUT]);
+    for path in [WRITER, INPUT] {
+        let findings = failing(&project, &format!("check {path}"));
+        assert!(findings.iter().any(|finding| finding.starts_with("pause-")), "{path}");
+    }
+}
+
+#[test]
 fn a_second_path_replaces_the_saved_input() {
     for saved in [format!("input = '{READER}'\n"), "input = false\n".into()] {
         let project = two_services(&config("", &format!("{LOOP}{saved}")), ["", LONG_SESSION]);

@@ -282,10 +282,8 @@ struct Neighbours<'a> {
 
 impl<'a> Neighbours<'a> {
     fn of(Inventory { files, links, .. }: &'a Inventory, context: &Context) -> Self {
-        let of_any_library = Siblings::of_any_library(files).flat_map(|siblings| {
-            // A later group replaces an earlier one, so a consumer that is named like the producer counts alone.
-            siblings.only_producer_with_consumers().into_iter().chain(siblings.pairs())
-        });
+        let of_any_library =
+            Siblings::of_any_library(files).flat_map(|siblings| siblings.producers_with_possible_inputs());
         let pairs =
             of_any_library.map(|pair| ClientGroup::Files(pair.iter().map(|member| member.id).collect()));
 

@@ -88,15 +88,21 @@ impl<'a> Siblings<'a> {
         pairs
     }
 
-    /// Groups the directory's only producer with all consumers of its bootstrap servers. Any of them may be its input.
-    pub(super) fn only_producer_with_consumers(&self) -> Option<Vec<Member<'a>>> {
-        let [producer] = self.with_role(Role::Producer)[..] else { return None };
-        let servers = bootstrap_servers(producer)?;
+    /// Groups the producers with the consumers of their bootstrap servers, any of which may be their input. A consumer that is
+    /// named like a producer is only in a group with that one.
+    pub(super) fn producers_with_possible_inputs(&self) -> Vec<Vec<Member<'a>>> {
+        let pairs = self.pairs();
+        let with_producer = pairs.iter().filter(|pair| pair.iter().any(|file| has_producer(*file)));
+        let paired: HashSet<_> = with_producer.flatten().map(|file| file.id).collect();
 
-        let mut group = self.with_role(Role::Consumer);
-        group.retain(|consumer| bootstrap_servers(*consumer).as_ref() == Some(&servers));
-        group.push(producer);
-        (group.len() > 1).then_some(group)
+        let unpaired = self.filter_members(|file| {
+            matches!(file.role(), Some(Role::Producer | Role::Consumer)) && !paired.contains(&file.id)
+        });
+        let by_servers = unpaired.into_iter().filter_map(|file| Some((bootstrap_servers(file)?, file)));
+        let groups = group_by_key(by_servers).into_iter().map(|(_, group)| group);
+        let has_consumer =
+            |group: &Vec<Member<'_>>| group.iter().any(|file| file.role() == Some(Role::Consumer));
+        groups.filter(has_consumer).chain(pairs).collect()
     }
 
     fn brokers(&self) -> Vec<(ClientId, &'a Client)> {
@@ -233,7 +239,8 @@ impl SiblingSearch {
     fn should_load(&self, name: &str, read: impl FnOnce() -> Option<Source>) -> bool {
         let is_unique = |role| self.roles.iter().filter(|other| **other == role).nth(1).is_none();
         let may_form_group = || {
-            (is_unique(Role::Producer) && (self.wants_inputs || is_unique(Role::Consumer)))
+            self.wants_inputs
+                || (is_unique(Role::Producer) && is_unique(Role::Consumer))
                 || self.roles.contains(&Role::Streams)
         };
         let is_named_like_partner =
