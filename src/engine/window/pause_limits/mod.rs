@@ -2,8 +2,10 @@
 //!
 //! `fixtures/brokers/pauses.tsv` and `fixtures/window/advice.jsonl` have the measurements, which are of the Java client and librdkafka.
 
+mod session;
+mod settings;
+
 use super::{
-    code_edits::insert_similar_line,
     loaders::RunningClient,
     participant::{Participant, timeout_owner},
 };
@@ -13,13 +15,8 @@ use crate::{
         text::join_and,
         version::{Family, Version, release},
     },
-    input::{
-        client::{Client, ClientEntry, Override},
-        document::Syntax,
-        reader::is_source_code,
-    },
-    kafka::{Definition, KeyId, Role, Validator, Value, event_hubs, key},
-    model::effective::is_placeholder,
+    input::client::Override,
+    kafka::{KeyId, Role, Validator, event_hubs, key},
     txn_window::{
         answer::Answer,
         driver::Driver,
@@ -35,17 +32,9 @@ use crate::{
     },
 };
 
-/// The first release whose transactions commit offsets as a member of the group (KIP-447).
-const FENCES_BY_GROUP: Version = release!("2.5.0");
 /// The first release that warns if connections can close between two polls.
 const WARNS_OF_IDLE_CONNECTIONS: Version = release!("4.4.0");
-/// The default session under the `consumer` and `streams` group protocols.
-const BROKER_SESSION: Millis = Millis::seconds(45);
 pub(super) const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
-const SESSION_COST: &str = "A longer session delays recovery from a crash, or any stop without close().";
-/// Streams stays in its group when it closes, so its successor waits for the session to end.
-const STREAMS_SESSION_COST: &str = "A longer session delays every deployment, and recovery from a crash. To deploy\n\
-     without that wait, give each instance its own stable group.instance.id.";
 const STREAMS_RECOVERY: &str =
     "A shorter pause is a fair choice: Streams reprocesses an aborted transaction.";
 
@@ -109,13 +98,6 @@ pub(super) fn needs_type(clients: &PausedClients<'_>, answer: &Answer) -> bool {
 /// Whether a running client has to outlast an interruption. A restart ends the client, and its limits with it.
 fn has_pause(answer: &Answer) -> bool {
     answer.interruption == Interruption::Pause && answer.inputs.restart > Millis::ZERO
-}
-
-/// A consumer's session, with what to say about raising it.
-struct Session {
-    limit: PauseLimit,
-    caveat: Option<String>,
-    cost: Option<&'static str>,
 }
 
 /// The search for the limits of one producer and one consumer.
@@ -396,135 +378,6 @@ impl<'a> LimitSearch<'a> {
         }
     }
 
-    /// Whether the transaction depends on a consumer's membership of its group.
-    fn has_session(&self) -> bool {
-        let request = self.clients.request;
-        let is_fenced = self.is_librdkafka() || request.client >= FENCES_BY_GROUP;
-        if !is_fenced || matches!(self.measured_driver(), None | Some(Driver::Plain)) {
-            return false;
-        }
-        // A Spring service without a known consumer may only send.
-        self.consumer.is_some() || !request.without_default.contains(&InputName::MaxPollInterval)
-    }
-
-    fn session(&self) -> Option<Session> {
-        if !self.has_session() {
-            return None;
-        }
-        if let Some(protocol) = self.broker_side_protocol() {
-            return Some(self.broker_side_session(protocol));
-        }
-
-        let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
-        session.condition = self.is_protocol_unknown().then_some("group.protocol is classic");
-        session.is_certain &= session.condition.is_none();
-
-        let (maximum, name) = if self.is_on_event_hubs() {
-            (Millis::new(event_hubs::MAX_SESSION_MS), "longest session of Event Hubs".to_owned())
-        } else {
-            (self.broker_setting(MAX_SESSION_KEY).unwrap_or(KEY_LIMIT), format!("broker's {MAX_SESSION_KEY}"))
-        };
-        if maximum < self.needed {
-            let template = "no accepted session.timeout.ms is enough".into();
-            let limit = PauseLimit { required: None, template, ..session };
-            return Some(Session { limit, caveat: Some(format!("The {name} is {maximum}.")), cost: None });
-        }
-
-        // Rounding must not take the session beyond a poll interval that stays.
-        let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);
-        session.required = session.required.into_iter().chain([maximum]).chain(poll).min();
-
-        if self.answer.driver == Some(Driver::Streams) && !self.is_static_member() {
-            return Some(Session { limit: session, caveat: None, cost: Some(STREAMS_SESSION_COST) });
-        }
-        let is_assumed = self.consumer.is_none() && timeout_owner(self.clients.participants).is_some();
-        let caveat = is_assumed.then(|| "No consumer's file was read.".into());
-        Some(Session { limit: session, caveat, cost: Some(SESSION_COST) })
-    }
-
-    /// Returns the session that the broker sets under a group `protocol`.
-    fn broker_side_session(&self, protocol: &str) -> Session {
-        let key = format!("group.{protocol}.session.timeout.ms");
-        let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
-        let template = format!("the broker's {key}");
-        let brokers = self.clients.brokers;
-        let is_broker_known = brokers.settings.contains_key(&key) || brokers.value(&key).is_some();
-
-        let limit = PauseLimit {
-            client: Role::Consumer,
-            id: key::SESSION_TIMEOUT_MS,
-            path: None,
-            line_number: None,
-            key,
-            current,
-            retries: None,
-            longest_pause: None,
-            is_certain: is_broker_known && self.consumer.is_some(),
-            required: None,
-            condition: None,
-            possible_input: None,
-            template,
-            suits_file: true,
-        };
-
-        let caveat = "No client setting changes it, and brokers allow up to 60 s by default.";
-        Session { limit, caveat: Some(caveat.into()), cost: None }
-    }
-
-    /// Whether the consumer sets a `group.instance.id`.
-    fn is_static_member(&self) -> bool {
-        let Some(owner) = self.owner_of(Role::Consumer, key::GROUP_INSTANCE_ID) else { return false };
-        let has_id = owner.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
-            Some(client.entry(key::GROUP_INSTANCE_ID).is_some())
-        });
-        has_id == Some(true)
-    }
-
-    /// Returns the group protocol, if it lets the broker set the session.
-    fn broker_side_protocol(&self) -> Option<&'static str> {
-        let consumer = self.consumer?.with_all_settings();
-        if consumer.role == Role::Streams {
-            let protocol = consumer.configured.last(key::GROUP_PROTOCOL.name())?;
-            return protocol
-                .known_value()
-                .is_some_and(|value| value.trim().eq_ignore_ascii_case("streams"))
-                .then_some("streams");
-        }
-        consumer.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
-            let protocol = client.effective.value(key::GROUP_PROTOCOL)?.as_text()?;
-            protocol.eq_ignore_ascii_case("consumer").then_some("consumer")
-        })
-    }
-
-    /// Whether `group.protocol` is written with an unknown value. Under the new protocols, a session stops the consumer.
-    fn is_protocol_unknown(&self) -> bool {
-        let Some(consumer) = self.consumer.map(RunningClient::with_all_settings) else { return false };
-        // Streams reads the key itself, and does not pass it to its consumer.
-        if consumer.role == Role::Streams {
-            return consumer
-                .configured
-                .last(key::GROUP_PROTOCOL.name())
-                .is_some_and(|entry| is_placeholder(entry.marked_value()));
-        }
-
-        let is_unknown =
-            consumer.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
-                client.entry(key::GROUP_PROTOCOL)?;
-                Some(client.effective.value(key::GROUP_PROTOCOL) == Some(&Value::Unknown))
-            });
-        is_unknown == Some(true)
-    }
-
-    fn is_on_event_hubs(&self) -> bool {
-        // The key may have a prefix, or librdkafka's other name.
-        let is_address =
-            |key: &str| key.ends_with("bootstrap.servers") || key.ends_with("metadata.broker.list");
-
-        let clients = self.consumer.into_iter().chain(self.producer).map(RunningClient::with_all_settings);
-        let mut entries = clients.flat_map(|client| client.configured.entries());
-        entries.any(|entry| is_address(entry.key) && event_hubs::is_address(entry.marked_value()))
-    }
-
     fn poll_interval(&self) -> Option<PauseLimit> {
         let gap = self.answer.poll;
         let key = key::MAX_POLL_INTERVAL_MS;
@@ -585,124 +438,6 @@ impl<'a> LimitSearch<'a> {
             .contains(&idle.current)
             .then_some(PauseLimit { required: Some(required), ..idle })
     }
-
-    /// Whether the client of `role` may run with another value of `key`. A written value counts below an outside source.
-    fn may_differ(&self, role: Role, key: KeyId, is_written: bool) -> bool {
-        self.clients.overrides.iter().any(|line| line.key == key.name())
-            || (!is_written && self.client_of(role).is_some_and(|client| client.may_override(key)))
-    }
-
-    fn client_of(&self, role: Role) -> Option<RunningClient<'a>> {
-        if role == Role::Producer { self.producer } else { self.consumer }
-    }
-
-    /// Returns the file or the code in which the client of `role` must change `key`.
-    fn owner_of(&self, role: Role, key: KeyId) -> Option<&'a Participant> {
-        Some(self.client_of(role)?.owner_of(self.clients.request.client, role, key))
-    }
-
-    /// Returns a setting of the client of `role`, or the release's default if that client has no file.
-    fn setting(&self, role: Role, key: KeyId) -> Option<PauseLimit> {
-        let release = self.clients.request.client;
-        let Some(owner) = self.owner_of(role, key) else {
-            let default = self.definition(role, key)?.default.value().as_number()?;
-            return Some(self.limit(role, key, Millis::new(default)));
-        };
-
-        owner.read_as_written(release, role, |config, client| {
-            let mut limit = self.limit(
-                role,
-                key,
-                Millis::new(client.effective.setting(key)?.number_under_classic_protocol()?),
-            );
-            let entry = client.entry(key);
-            let source = entry.map_or(owner.configured.source(), |entry| entry.source());
-            limit.path = Some(source.name().into());
-            limit.line_number = entry.map(|entry| entry.line);
-            limit.is_certain = !self.may_differ(role, key, entry.is_some());
-            limit.key = match entry {
-                Some(entry) if is_source_code(source.file_name()) => entry.key.into(),
-                Some(entry) => entry.raw_key().into(),
-                None => owner.configured.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
-            };
-
-            if let Some(template) = line_template(&owner.configured, entry, &limit.key) {
-                limit.template = template;
-                return Some(limit);
-            }
-
-            limit.template = Syntax::Properties.format_line(&limit.key, PauseLimit::VALUE);
-            match &owner.file_for_new_lines {
-                Some(file) if entry.is_none() => limit.path = Some(file.name().into()),
-                _ => limit.suits_file = false,
-            }
-            Some(limit)
-        })
-    }
-
-    /// Returns the definition of `key`, if the release has it for the client of `role`.
-    fn definition(&self, role: Role, key: KeyId) -> Option<&'static Definition> {
-        let release = self.clients.request.client;
-        key.counterpart(release.family())?.definition(role.client()?, release)
-    }
-
-    fn limit(&self, client: Role, id: KeyId, current: Millis) -> PauseLimit {
-        let key = id.counterpart(self.clients.request.client.family()).unwrap_or(id).name();
-        let template = Syntax::Properties.format_line(key, PauseLimit::VALUE);
-        PauseLimit {
-            client,
-            id,
-            path: None,
-            line_number: None,
-            key: key.into(),
-            template,
-            suits_file: true,
-            current,
-            retries: None,
-            longest_pause: None,
-            is_certain: false,
-            condition: None,
-            possible_input: None,
-            required: Some(rounded(self.needed.wide())),
-        }
-    }
-
-    fn broker_setting(&self, name: &str) -> Option<Millis> {
-        let brokers = self.clients.brokers;
-        if let Some(fact) = brokers.settings.get(name) {
-            return fact.value.trim().parse().ok().map(Millis::new);
-        }
-        let default = || brokers.default_where_unknown(name, brokers.version.unwrap_or(Version::NEWEST));
-        brokers.value(name).or_else(default)?.as_number().map(Millis::new)
-    }
-}
-
-/// Returns the line that sets `key`, in the syntax of the file that has `entry`, or else of the client's own file.
-/// Returns `None` for source code that has no line to copy.
-fn line_template(client: &Client, entry: Option<ClientEntry<'_>>, key: &str) -> Option<String> {
-    let source = entry.map_or(client.source(), |entry| entry.source());
-    if !is_source_code(source.file_name()) {
-        let written = entry.and_then(|entry| Some(entry.setting()?.location()?.entry()));
-        let syntax = written.map_or_else(|| client.syntax(), |entry| entry.document().syntax());
-        // A nested key has only the end of its path on its line.
-        let name = match written {
-            Some(entry) if syntax == Syntax::Yaml => entry.source().text(entry.key_span),
-            _ => key.into(),
-        };
-        return Some(syntax.format_line(&name, PauseLimit::VALUE));
-    }
-
-    // The copied line has a string for its value, which only the Java client is known to parse.
-    let can_copy = client.family() == Family::Java && (entry.is_some() || client.name_of(key) == key);
-    if !can_copy {
-        return None;
-    }
-    let mut models = entry
-        .into_iter()
-        .chain(client.entries().rev())
-        .filter(|model| model.source().name() == source.name());
-    let (_, change) = models.find_map(|model| insert_similar_line(model, key, PauseLimit::VALUE))?;
-    Some(change.text.trim().into())
 }
 
 fn rounded(millis: i128) -> Millis {
