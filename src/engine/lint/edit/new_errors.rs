@@ -2,12 +2,9 @@
 
 use std::collections::HashMap;
 
-use crate::{
-    analysis::{
-        finding::{Finding, Severity},
-        report::Report,
-    },
-    base::source::Source,
+use crate::analysis::{
+    finding::{Finding, Severity},
+    report::Report,
 };
 
 /// Finds the errors in `after` that are not in `before`. Returns a map from file name to rule id, which also
@@ -56,9 +53,8 @@ pub(crate) fn new_findings<'a>(
 
     let mut affected = direct.clone();
     for file in after.files.iter() {
-        let names = || file.parsed.other_sources().iter().chain([file.source()]).map(Source::name);
-        if let Some(rule) = names().find_map(|name| direct.get(name)) {
-            affected.extend(names().map(|name| (name, *rule)));
+        if let Some(rule) = file.source_names().find_map(|name| direct.get(name)) {
+            affected.extend(file.source_names().map(|name| (name, *rule)));
         }
     }
     affected
