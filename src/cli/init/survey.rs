@@ -1,10 +1,6 @@
 //! Finds the clients of a repository, and the releases that its build files name.
 
-use std::{
-    collections::{BTreeMap, HashSet},
-    path::Path,
-    sync::Arc,
-};
+use std::{collections::BTreeMap, path::Path, sync::Arc};
 
 use crate::{
     base::{
@@ -144,24 +140,7 @@ impl Survey {
 
 fn suggest_blocks(reading: &mut Reading, working_dir: &Path) -> Vec<SuggestedBlock> {
     let assumed = reading.take_assumed_blocks();
-    // The layout is derived from the undeclared files, so it only stays the same if no file of such a block is declared.
-    let doubted = assumed.files().filter(|path| assumed.doubt_about(path).is_some());
-    let mut undeclared: HashSet<_> = doubted.collect();
-    let mut in_doubt = HashSet::new();
-    loop {
-        let count = in_doubt.len();
-        for derived in &assumed.blocks {
-            let files = derived.stacks.iter().flatten();
-            if files.clone().any(|path| undeclared.contains(path))
-                && in_doubt.insert(Arc::as_ptr(&derived.block))
-            {
-                undeclared.extend(files);
-            }
-        }
-        if in_doubt.len() == count {
-            break;
-        }
-    }
+    let in_doubt = assumed.blocks_in_doubt();
 
     let below = assumed
         .blocks

@@ -84,6 +84,28 @@ impl AssumedBlocks {
         self.blocks.iter().flat_map(|derived| &derived.stacks).flatten()
     }
 
+    /// Returns the addresses of the blocks that have a file in doubt, or share a file with such a block. The layout is derived
+    /// from the undeclared files, so it only stays the same if none of these is declared.
+    #[cfg(feature = "system")]
+    pub(crate) fn blocks_in_doubt(&self) -> HashSet<*const DeclaredBlock> {
+        let mut undeclared: HashSet<_> =
+            self.files().filter(|path| self.doubt_about(path).is_some()).collect();
+        let mut in_doubt = HashSet::new();
+        loop {
+            let count = in_doubt.len();
+            for derived in &self.blocks {
+                let files = derived.stacks.iter().flatten();
+                let has_undeclared_file = files.clone().any(|path| undeclared.contains(path));
+                if has_undeclared_file && in_doubt.insert(Arc::as_ptr(&derived.block)) {
+                    undeclared.extend(files);
+                }
+            }
+            if in_doubt.len() == count {
+                return in_doubt;
+            }
+        }
+    }
+
     /// Returns the blocks of some clients, and those that keep one of their bases a client. Writing only the first would
     /// leave that base unchecked.
     pub(crate) fn blocks_of(&self, last_files: &[PathBuf]) -> Vec<&Arc<DeclaredBlock>> {
