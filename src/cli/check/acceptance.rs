@@ -41,12 +41,14 @@ pub(super) fn how_to_accept(
 
     // Each comparison that fails needs a command with its own base.
     let since_push = run.details.new_since_push;
-    let bases = [
-        args.comparison.diff_base.as_ref().filter(|_| blocking.len() > since_push),
-        args.comparison.before_push.as_ref().filter(|_| since_push > 0),
-    ];
-    let runs: Vec<_> =
-        bases.into_iter().flatten().map(|base| for_work_tree(with_base(typed, base))).collect();
+    let mut bases = Vec::new();
+    if blocking.len() > since_push {
+        bases.extend(&args.comparison.diff_base);
+    }
+    if since_push > 0 {
+        bases.extend(&args.comparison.before_push);
+    }
+    let runs: Vec<_> = bases.into_iter().map(|base| for_work_tree(with_base(typed, base))).collect();
 
     // A failure to start is never intended, so only a wrong finding should be suppressed.
     let condition = if blocking.iter().any(|finding| finding.outcome == Outcome::RefusesToStart) {

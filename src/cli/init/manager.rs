@@ -132,17 +132,15 @@ fn existing_directory<'a>(root: &Path, files: &'a [PathBuf]) -> Option<&'a Path>
 fn directory_in_script(package: &Value, is_at_root: bool) -> Option<String> {
     let scripts =
         ["prepare", "postinstall"].map(|name| package["scripts"][name].as_str().unwrap_or_default());
-    let (before, _) = scripts.iter().find_map(|script| script.split_once("husky"))?;
+    let (before, after) = scripts.iter().find_map(|script| script.split_once("husky"))?;
     // Husky does nothing outside the root of a repository.
     if !is_at_root && !before.split([' ', '(']).any(|word| word == "cd") {
         return None;
     }
-    let command = scripts
-        .iter()
-        .flat_map(|script| script.split(['&', '|', ';']))
-        .find(|part| part.contains("husky"))?;
 
-    let mut arguments = command.split_whitespace().skip_while(|word| *word != "husky").skip(1);
+    let rest_of_command = after.split(['&', '|', ';']).next()?;
+    // The first piece is the rest of the program's name, such as a version.
+    let mut arguments = rest_of_command.split(' ').skip(1).filter(|word| !word.is_empty());
     Some(arguments.find(|word| *word != "install").unwrap_or(HUSKY_DIRECTORY).into())
 }
 

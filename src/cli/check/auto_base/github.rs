@@ -98,7 +98,7 @@ fn base_of_request(request: PullRequest, event: &str, working_dir: &Path) -> Res
     }
 
     // After a squash or a rebase, only the commit of that merge is in the target.
-    let merge = request.merge_commit_sha.filter(|_| request.merged == Some(true));
+    let merge = if request.merged == Some(true) { request.merge_commit_sha } else { None };
     let is_checked_out =
         [request.head.sha].iter().chain(&merge).any(|commit| git.is_ancestor_of_head(commit));
 

@@ -143,7 +143,7 @@ pub(crate) fn take_comments(report: &Report, findings: &[&Finding]) -> bool {
     let edits = |file, findings: &[Finding]| report.suppression_edits(file, findings, REASON_PLACEHOLDER);
     let by_file = report.group_by_file(findings.iter().map(|&finding| (finding.file, finding.clone())));
     by_file.into_iter().all(|(file, findings)| {
-        findings.chunks(1).all(|one| !edits(file, one).is_empty())
+        findings.chunks(1).all(|finding| !edits(file, finding).is_empty())
             && are_harmless(&report.file(file).parsed, &edits(file, &findings))
     })
 }
