@@ -133,8 +133,7 @@ impl Check {
         pass = self.add_suppression_comments(pass, &mut request, &context, notices)?;
 
         let comparison = self.drop_known_findings(&mut pass, &request, &context, notices)?;
-        // The quiet hook shows no fix, so it saves their trial.
-        if self.diff_base.is_some() && !request.lookup.options().shows_only_new_problems {
+        if self.diff_base.is_some() {
             fixes::remove_declined(&mut pass, &request, &context)?;
         }
         if self.requires_nothing(&pass, &request) {

@@ -18,7 +18,7 @@ const BLOCK: &str = "[[properties]]\nenvironments = ['dev', 'prod']\n\
 const FIX: &str = "--fix --unsafe-fixes";
 
 /// Mistakes, and the lines that override them.
-const LINES: [&str; 8] = [
+const PRODUCER_LINES: [&str; 8] = [
     "",
     "acks=1",
     "acks=0",
@@ -28,12 +28,36 @@ const LINES: [&str; 8] = [
     "enable.idempotence=false",
     "linger.sm=5",
 ];
+/// The fix of the first mistake inserts a line.
+const CONSUMER_LINES: [&str; 7] = [
+    "isolation.level=read_committed",
+    "isolation.level=read_committed",
+    "isolation.level=read_uncommitted",
+    "",
+    "enable.auto.commit=false",
+    "enable.auto.commit=true",
+    "max.poll.recrods=5",
+];
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Layout {
+enum Format {
     Plain,
     Declared,
     Spring,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Layout {
+    format: Format,
+    role: &'static str,
+}
+
+const fn producers(format: Format) -> Layout {
+    Layout { format, role: "producer" }
+}
+
+const fn consumers(format: Format) -> Layout {
+    Layout { format, role: "consumer" }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -64,14 +88,15 @@ impl Layout {
         let (name, stage) = (SERVICES[service], ENVIRONMENTS[environment]);
         let (own, last) = (1 + 3 * service, 2 + 3 * service + environment);
         let resources = format!("services/{name}/src/main/resources");
-        match self {
-            Self::Plain => vec![(format!("services/{name}/{stage}/producer.properties"), last)],
-            Self::Declared => vec![
-                ("common/producer.properties".into(), 0),
-                (format!("services/{name}/producer.properties"), own),
-                (format!("services/{name}/{stage}/producer.properties"), last),
+        let role = self.role;
+        match self.format {
+            Format::Plain => vec![(format!("services/{name}/{stage}/{role}.properties"), last)],
+            Format::Declared => vec![
+                (format!("common/{role}.properties"), 0),
+                (format!("services/{name}/{role}.properties"), own),
+                (format!("services/{name}/{stage}/{role}.properties"), last),
             ],
-            Self::Spring => vec![
+            Format::Spring => vec![
                 (format!("{resources}/application.properties"), own),
                 (format!("{resources}/application-{stage}.properties"), last),
             ],
@@ -81,15 +106,17 @@ impl Layout {
     fn write(self, project: &Project, layers: &Layers, services: usize) {
         for (service, environment) in clients(services) {
             for (position, (path, layer)) in self.files(service, environment).into_iter().enumerate() {
-                let (address, prefix) = match self {
-                    Self::Spring => {
-                        ("spring.kafka.bootstrap-servers=k:9092\n", "spring.kafka.producer.properties.")
-                    }
-                    _ => ("bootstrap.servers=k:9092\n", ""),
+                let (address, prefix) = match self.format {
+                    Format::Spring => (
+                        "spring.kafka.bootstrap-servers=k:9092\n",
+                        format!("spring.kafka.{}.properties.", self.role),
+                    ),
+                    _ => ("bootstrap.servers=k:9092\n", String::new()),
                 };
-                let id = format!("client.id=layer-{layer}");
+                let key = if self.role == "producer" { "client.id" } else { "group.id" };
+                let id = format!("{key}=layer-{layer}");
                 let lines = [&id, layers[layer]].into_iter().filter(|line| !line.is_empty());
-                let lines: String = lines.map(|line| [prefix, line, "\n"].concat()).collect();
+                let lines: String = lines.map(|line| [&prefix, line, "\n"].concat()).collect();
                 project.write(&path, [if position == 0 { address } else { "" }, &lines].concat());
             }
         }
@@ -108,7 +135,8 @@ impl Layout {
                 text.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('='));
             for (key, value) in settings {
                 // A misspelt key overrides nothing.
-                let name = if key.ends_with("linger.sm") { format!("{key} in {path}") } else { key.into() };
+                let is_misspelt = key.ends_with("linger.sm") || key.ends_with("recrods");
+                let name = if is_misspelt { format!("{key} in {path}") } else { key.into() };
                 values.insert(name, [path.clone(), value.into()]);
             }
         }
@@ -117,8 +145,10 @@ impl Layout {
 
     /// Returns the rules that a plain run reports for a client.
     fn reported_rules(self, project: &Project, (service, environment): (usize, usize)) -> BTreeSet<String> {
-        let arguments = match self {
-            Self::Spring => format!("services/{} --profile {}", SERVICES[service], ENVIRONMENTS[environment]),
+        let arguments = match self.format {
+            Format::Spring => {
+                format!("services/{} --profile {}", SERVICES[service], ENVIRONMENTS[environment])
+            }
             _ => self.files(service, environment).pop().unwrap().0,
         };
         let report = project.json(&format!("check {arguments}"));
@@ -140,7 +170,7 @@ fn fixable_findings(project: &Project) -> Vec<String> {
 
 fn cases(layout: Layout) -> impl Strategy<Value = Case> {
     let policy = select(&[Policy::Comments, Policy::Comments, Policy::Baseline, Policy::NoComments][..]);
-    let line = || select(&LINES[..]);
+    let line = || select(if layout.role == "producer" { &PRODUCER_LINES[..] } else { &CONSUMER_LINES[..] });
     (policy, vec(line(), 10), vec((0..10_usize, line()), 1..4), any::<bool>()).prop_map(
         move |(policy, before, edits, adds_last_service)| Case {
             layout,
@@ -163,7 +193,11 @@ impl Case {
             Policy::Comments => "",
             _ => "suppression-comments = false\nbaseline = 'known.json'\n",
         };
-        let block = if self.layout == Layout::Declared { BLOCK } else { "" };
+        let block = if self.layout.format == Format::Declared {
+            BLOCK.replace("producer", self.layout.role)
+        } else {
+            String::new()
+        };
         project.write("ackward.toml", format!("{}{keys}{block}", CLIENT.1));
         project.write("known.json", r#"{ "version": 1, "findings": [] }"#);
         if self.policy == Policy::Baseline {
@@ -235,7 +269,8 @@ impl Case {
 
 #[test]
 fn printed_commands_leave_other_clients_alone() {
-    for layout in [Layout::Plain, Layout::Declared, Layout::Spring] {
+    let formats = [Format::Plain, Format::Declared, Format::Spring];
+    for layout in [formats.map(producers), formats.map(consumers)].concat() {
         let cases = generated_cases(7, sample_size(5, 200), &cases(layout));
         let results: Vec<_> = cases.par_iter().map(Case::assert_law).collect();
 
@@ -368,7 +403,7 @@ fn a_client_keeps_its_old_finding_if_another_one_of_that_line_changes() {
     let mut before = vec![""; 10];
     (before[4], before[5]) = (in_flight.trim(), "acks=all");
     let edits = vec![(5, in_flight.trim())];
-    for layout in [Layout::Declared, Layout::Spring] {
+    for layout in [Format::Declared, Format::Spring].map(producers) {
         let (before, edits) = (before.clone(), edits.clone());
         Case { layout, policy: Policy::Comments, before, edits, adds_last_service: false }.assert_law();
     }
@@ -380,8 +415,41 @@ fn a_shared_line_that_replaces_an_accepted_one_stays_accepted_and_is_not_fixed()
         let mut before = vec![""; 10];
         (before[0], before[2]) = ("linger.sm=5", "linger.sm=5");
         let edits = vec![(2, "")];
-        Case { layout: Layout::Declared, policy: Policy::Baseline, before, edits, adds_last_service }
-            .assert_law();
+        Case {
+            layout: producers(Format::Declared),
+            policy: Policy::Baseline,
+            before,
+            edits,
+            adds_last_service,
+        }
+        .assert_law();
+    }
+}
+
+#[test]
+fn an_inserted_line_stays_away_from_an_environment_without_the_finding() {
+    const OWN: &str = "mail/consumer.properties";
+    const IN_DEV: &str = "mail/dev/consumer.properties";
+    let policy = format!(
+        "{}[[properties]]\nenvironments = ['dev', 'prod']\n\
+         files = ['{{service}}/consumer.properties', '{{service}}/{{env}}/consumer.properties']\n",
+        CLIENT.1
+    );
+    let committed = "group.id=mail\nisolation.level=read_committed\n";
+    let overriding = "isolation.level=read_uncommitted\n";
+
+    // `prod` has no file of its own, so the line can only go in the one that `dev` loads too.
+    for (in_dev, typo, is_fixed) in
+        [(overriding, "", false), (overriding, "max.poll.recrods=5\n", false), ("client.id=d\n", "", true)]
+    {
+        let before = [("ackward.toml", &*policy), (OWN, "group.id=mail\n"), (IN_DEV, in_dev)];
+        let project = staged(&before, &[(OWN, committed), (IN_DEV, &format!("{in_dev}{typo}"))]);
+        let help = unwrapped(&run_hook(&project, "").out);
+        assert_eq!(help.contains("other clients load this line"), !is_fixed, "{help}");
+
+        project.run_line(&format!("{HOOK} {FIX}")).assert_status(i32::from(!is_fixed));
+        assert_eq!(project.read(OWN).contains("enable.auto.commit=false"), is_fixed);
+        assert!(!project.read(IN_DEV).contains("recrods"));
     }
 }
 

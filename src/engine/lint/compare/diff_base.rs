@@ -111,7 +111,7 @@ pub(crate) fn apply(
     // The comparison has applied the comments to its own findings.
     pass.run.report.void_forbidden_comments();
     void_new_placeholders(&mut pass.run.report, &files);
-    limit_to_new_clients(&mut pass.run.report, &pass.clients, &lines);
+    limit_to_new_clients(&mut pass.run.report, &lines);
     pass.run.report.sort();
 
     let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();

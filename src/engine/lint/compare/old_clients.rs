@@ -1,21 +1,16 @@
 //! Limits a finding to the clients for which it is new. The clients that load one line share its finding.
 
-use std::{
-    cell::LazyCell,
-    collections::{HashMap, HashSet},
-    sync::Arc,
-};
+use std::{collections::HashSet, sync::Arc};
 
 use super::changed_lines::ChangedLines;
 use crate::{
     analysis::{
-        finding::{AffectedClients, Clause, ClientId, Edit, Finding, Subject},
+        finding::{AffectedClients, Clause, ClientId, Finding, Subject},
         report::Report,
-        rows::ListedClient,
     },
     base::{
         rule_id,
-        sort::{group_by_key, sorted_unique},
+        sort::sorted_unique,
         text::{and_more, join_and},
     },
     engine::lint::{edit::hidden_findings::HiddenFindings, pass::shared_edits::SHARED_LINE},
@@ -24,10 +19,10 @@ use crate::{
 
 /// Takes the old clients of each finding out of the scope that a baseline records, and removes the advice that would
 /// change or excuse them too.
-pub(super) fn limit_to_new_clients(report: &mut Report, rows: &[ListedClient], lines: &ChangedLines<'_>) {
+pub(super) fn limit_to_new_clients(report: &mut Report, lines: &ChangedLines<'_>) {
     let mut findings = std::mem::take(&mut report.findings);
-    remove_shared_fixes(&mut findings, report, rows, lines);
     for finding in &mut findings {
+        remove_fix_of_old_finding(finding, lines);
         limit_scope(finding, report);
     }
     report.findings = findings;
@@ -65,55 +60,19 @@ fn limit_scope(finding: &mut Finding, report: &Report) {
     finding.advise(Clause::Caution(limit));
 }
 
-/// Removes each fix that would change a client for which its finding is not new, unless the change wrote that line.
-fn remove_shared_fixes(
-    findings: &mut [Finding],
-    report: &Report,
-    rows: &[ListedClient],
-    lines: &ChangedLines<'_>,
-) {
-    let clients_by_file = LazyCell::new(|| -> HashMap<_, _> {
-        let real: HashSet<_> = rows.iter().filter(|row| !row.is_redundant).map(|row| &row.identity).collect();
-        let loaded = report.files.iter().flat_map(|file| {
-            let clients = file.parsed.parts().iter().filter(|client| real.contains(client.identity()));
-            clients.flat_map(|client| file.source_names().map(move |name| (name, client)))
-        });
-        group_by_key(loaded).into_iter().collect()
-    });
-
-    for finding in findings.iter_mut().filter(|finding| finding.fix.is_some()) {
-        let fixes_new_lines = fixes_only_new_lines(finding, lines);
-        let Some(subject) = finding.subject.as_deref_mut() else { continue };
-        subject.fixes_new_lines = fixes_new_lines;
-
-        let own: HashSet<_> = subject.clients.iter().collect();
-        let changes_other_client = |edit: &Edit| {
-            let line = report.file(edit.file).parsed.document().entry_at(edit.at.span.start);
-            // Only a trial shows who gets an inserted line.
-            let Some(line) = line.filter(|_| !edit.at.span.is_empty()) else { return false };
-            let clients = clients_by_file.get(edit.at.source.name()).into_iter().flatten();
-            clients.filter(|client| !own.contains(client.identity())).any(|client| {
-                let entry = client.last_by_raw_key(line.raw_key());
-                entry.is_some_and(|entry| entry.location().is_in(&edit.at.source) && entry.line == line.line)
-            })
-        };
-        let mut edits = finding.fix.iter().flat_map(|fix| &fix.edits);
-        let is_shared =
-            !subject.had_mistake.is_empty() || (!fixes_new_lines && edits.any(changes_other_client));
-        let is_copy = fixes_new_lines && subject.new_clients().next().is_none();
-        if is_shared && !is_copy {
-            finding.advise(Clause::NoFix(SHARED_LINE));
-        }
+/// Removes a fix that would also end the finding of an old client. Only a trial shows which other clients a fix changes.
+fn remove_fix_of_old_finding(finding: &mut Finding, lines: &ChangedLines<'_>) {
+    if finding.fix.is_none() {
+        return;
     }
-}
+    let fixes_new_lines = finding.fixed_lines().all(|line| line.is_some_and(|at| lines.is_new(at)));
+    let Some(subject) = finding.subject.as_deref_mut() else { return };
+    subject.fixes_new_lines = fixes_new_lines;
 
-fn fixes_only_new_lines(finding: &Finding, lines: &ChangedLines<'_>) -> bool {
-    let is_new = |edit: &Edit| {
-        // An inserted line belongs to the finding's own.
-        let line = if edit.at.span.is_empty() { finding.at.as_ref() } else { Some(&edit.at) };
-        line.is_some_and(|at| at.is_in(&edit.at.source) && lines.is_new(at))
-    };
-    finding.fix.as_ref().is_some_and(|fix| fix.edits.iter().all(is_new))
+    let is_copy = fixes_new_lines && subject.new_clients().next().is_none();
+    if !subject.had_mistake.is_empty() && !is_copy {
+        finding.advise(Clause::NoFix(SHARED_LINE));
+    }
 }
 
 /// Returns the note that tells the new clients from the old ones, which the message names too.

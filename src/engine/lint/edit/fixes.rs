@@ -1,13 +1,15 @@
 //! Applies fixes in memory, rechecking the changed and related files until no fixes remain.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap},
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
     sync::Arc,
 };
 
-use super::{applied_fixes::AppliedFix, new_errors::new_errors, scope::FixScope};
+use super::{
+    applied_fixes::AppliedFix, new_errors::new_errors, other_clients::ChangedClients, scope::FixScope,
+};
 use crate::{
-    analysis::finding::{Clause, FileId, Finding},
+    analysis::finding::{Clause, FileId, Finding, Severity},
     analysis::fix::{self, FixLevel, SideEffect},
     analysis::report::{Report, SecretsCache},
     analysis::rule::{Rule, definition::FileRule},
@@ -43,6 +45,21 @@ type Skipped<'a> = BTreeSet<(&'a str, &'static str)>;
 /// The objection to the fixes of a rule in a file, by the name of that file and the rule.
 type Declined = BTreeMap<(String, &'static str), SideEffect>;
 
+/// The result of applying some fixes in memory.
+struct Trial<'a> {
+    changes: Changes,
+    /// Empty without a base revision.
+    clients: ChangedClients<'a>,
+}
+
+/// The fixes that a run makes, and those that it declines.
+struct Decision<'a> {
+    changes: Changes,
+    declined: Declined,
+    /// The findings whose fixes would change another client.
+    shared: Vec<&'a Finding>,
+}
+
 /// The fixes of one run.
 struct Trials<'a> {
     /// The pass with the findings that the run reports.
@@ -62,7 +79,11 @@ pub(crate) fn apply(
     context: &Context,
     notices: &mut dyn Notices,
 ) -> Result<Vec<FileChange>, Error> {
-    let (changes, declined) = Trials::new(first, level, request, context).apply_harmless_fixes()?;
+    let report = &first.run.report;
+    let Decision { changes, mut declined, shared } =
+        Trials::new(first, level, request, context).apply_harmless_fixes()?;
+    let shared_targets = shared.iter().flat_map(|finding| edit_targets(finding, report));
+    declined.extend(shared_targets.map(|(name, rule)| ((name.into(), rule), SideEffect::OtherClient)));
     for ((name, rule), objection) in declined {
         let reason = match objection {
             SideEffect::NewError(error) => format!("that would cause the error `{error}`"),
@@ -71,7 +92,6 @@ pub(crate) fn apply(
         notices.warning(&format!("{name}: `{rule}` is not fixed, because {reason}"));
     }
 
-    let report = &first.run.report;
     if changes.is_empty() {
         let wanted = report
             .findings
@@ -93,13 +113,22 @@ pub(crate) fn remove_declined(
     request: &FileRequest,
     context: &Context,
 ) -> Result<(), Error> {
-    if pass.run.report.findings.iter().all(|finding| finding.fix.is_none()) {
+    // The quiet hook shows no info, so a commit that passes it needs no trial.
+    let shows_infos = !request.lookup.options().shows_only_new_problems;
+    let shows_fix =
+        |finding: &Finding| finding.fix.is_some() && (shows_infos || finding.severity > Severity::Info);
+    if !pass.run.report.findings.iter().any(shows_fix) {
         return Ok(());
     }
-    let (_, declined) = Trials::new(pass, FixLevel::All, request, context).apply_harmless_fixes()?;
+    let Decision { declined, shared, .. } =
+        Trials::new(pass, FixLevel::All, request, context).apply_harmless_fixes()?;
+    let shared: HashSet<_> = shared.into_iter().map(std::ptr::from_ref).collect();
 
     let report = &mut pass.run.report;
     let reason_for = |finding: &Finding| {
+        if shared.contains(&std::ptr::from_ref(finding)) {
+            return Some(SHARED_LINE);
+        }
         let objection =
             edit_targets(finding, report).find_map(|(name, rule)| declined.get(&(name.into(), rule)));
         describe_objection(*objection?)
@@ -134,17 +163,67 @@ fn edit_targets<'a>(
 
 impl<'a> Trials<'a> {
     fn new(first: &'a Pass, level: FixLevel, request: &'a FileRequest, context: &'a Context) -> Self {
-        Self { first, scope: FixScope::of(first, request.lookup.options().has_base), level, request, context }
+        Self {
+            first,
+            scope: FixScope::of(&first.run.report, request.lookup.options().has_base),
+            level,
+            request,
+            context,
+        }
     }
 
-    fn apply_harmless_fixes(&self) -> Result<(Changes, Declined), Error> {
+    fn apply_harmless_fixes(&self) -> Result<Decision<'a>, Error> {
+        let report = &self.first.run.report;
+        let is_wanted = |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| self.level.includes(fix));
+        let mut chosen: Vec<_> = report.findings.iter().filter(is_wanted).collect();
+        let mut trial = self.apply_until_stable(&chosen, &Skipped::new())?;
+
+        let shared = self.find_shared_fixes(&chosen, &trial.clients)?;
+        if !shared.is_empty() {
+            let addresses: HashSet<_> = shared.iter().copied().map(std::ptr::from_ref).collect();
+            chosen.retain(|finding| !addresses.contains(&std::ptr::from_ref(*finding)));
+            trial = self.apply_until_stable(&chosen, &Skipped::new())?;
+        }
+
+        let (changes, declined) = self.skip_rejected_fixes(&chosen, trial.changes)?;
+        Ok(Decision { changes, declined, shared })
+    }
+
+    /// Returns the findings whose fixes change another client. `changed` are the clients that all fixes together change.
+    fn find_shared_fixes(
+        &self,
+        chosen: &[&'a Finding],
+        changed: &ChangedClients<'_>,
+    ) -> Result<Vec<&'a Finding>, Error> {
+        let targets =
+            |finding: &&'a Finding| edit_targets(finding, &self.first.run.report).map(|(name, _)| name);
+
+        // That a client has one mistake is no reason to fix another for it, so each kind of mistake is judged alone.
+        let mut shared = Vec::new();
+        for (_, kind) in group_by_key(chosen.iter().map(|finding| ((finding.rule, &finding.keys), *finding)))
+        {
+            let edited = || kind.iter().flat_map(targets);
+            if changed.files_of_others(&kind, edited()).is_empty() {
+                continue;
+            }
+
+            let alone = self.apply_until_stable(&kind, &Skipped::new())?;
+            let files = alone.clients.files_of_others(&kind, edited());
+            shared.extend(kind.iter().filter(|finding| targets(finding).any(|name| files.contains(name))));
+        }
+        Ok(shared)
+    }
+
+    /// Finds the fixes for which files among the `changes` were rejected, and applies the others.
+    fn skip_rejected_fixes(
+        &self,
+        chosen: &[&'a Finding],
+        mut changes: Changes,
+    ) -> Result<(Changes, Declined), Error> {
         let objection = |changes: &Changes, name: &str| {
             changes.get(name)?.rejected.filter(|side_effect| describe_objection(*side_effect).is_some())
         };
-        let mut changes = self.apply_until_stable(&Skipped::new())?;
-
-        let report = &self.first.run.report;
-        let fixes = report.findings.iter().flat_map(|finding| edit_targets(finding, report));
+        let fixes = chosen.iter().flat_map(|finding| edit_targets(finding, &self.first.run.report));
         // Each suspect costs a trial run, so the fixes of other files are left alone.
         let suspects: Skipped<'_> = fixes.filter(|(name, _)| objection(&changes, name).is_some()).collect();
         let mut skipped = suspects.clone();
@@ -153,7 +232,7 @@ impl<'a> Trials<'a> {
         // In those files, re-enable the fixes one rule at a time to find the cause.
         for rule in suspects.iter().map(|(_, rule)| *rule).collect::<BTreeSet<_>>() {
             skipped.retain(|(_, other)| *other != rule);
-            let trial = self.apply_until_stable(&skipped)?;
+            let trial = self.apply_until_stable(chosen, &skipped)?.changes;
             for &(name, _) in suspects.iter().filter(|(_, other)| *other == rule) {
                 if let Some(side_effect) = objection(&trial, name) {
                     declined.insert((name.into(), rule), side_effect);
@@ -162,7 +241,7 @@ impl<'a> Trials<'a> {
             }
         }
         if !skipped.is_empty() {
-            changes = self.apply_until_stable(&skipped)?;
+            changes = self.apply_until_stable(chosen, &skipped)?.changes;
         }
         Ok((changes, declined))
     }
@@ -170,6 +249,7 @@ impl<'a> Trials<'a> {
     /// Checks the files that the last round changed, and those that the next one would.
     fn recheck<'n>(
         &self,
+        chosen: &[&Finding],
         changes: &Changes,
         last_round: impl Iterator<Item = &'n String>,
     ) -> Result<Pass, Error> {
@@ -186,7 +266,7 @@ impl<'a> Trials<'a> {
                 request.lookup.with_overlay(changes.values().map(|change| change.file.after.source()));
             let subset = FileRequest::for_inputs(lookup, inputs.values().copied().cloned().collect());
             let mut pass = Pass::new(&subset, context, &mut NoNotices)?;
-            scope.limit_fixes(&mut pass.run.report, |at| {
+            scope.limit_fixes(&mut pass.run.report, chosen, |at| {
                 changes
                     .get(at.source.name())
                     .is_some_and(|change| lacks_line(change.file.before.source(), at))
@@ -208,12 +288,13 @@ impl<'a> Trials<'a> {
         }
     }
 
-    fn apply_until_stable(&self, skipped: &Skipped<'_>) -> Result<Changes, Error> {
+    fn apply_until_stable(&self, chosen: &[&'a Finding], skipped: &Skipped<'_>) -> Result<Trial<'a>, Error> {
         let &Self { first, ref scope, level, .. } = self;
         let mut changes = Changes::new();
-        let mut applied = apply_round(first, level, skipped, &mut changes);
-        let attempted: Vec<_> =
-            fixable_findings(first, level, skipped).into_iter().flat_map(|(_, findings)| findings).collect();
+        let mut clients = ChangedClients::default();
+        let fixable = fixable_findings(first, chosen.iter().copied(), level, skipped);
+        let mut applied = apply_round(first, &fixable, level, &mut changes);
+        let attempted: Vec<_> = fixable.into_iter().flat_map(|(_, findings)| findings).collect();
 
         // A later round may fix an error that an earlier one caused, so only a file's last check counts.
         let mut caused = HashMap::new();
@@ -222,7 +303,7 @@ impl<'a> Trials<'a> {
                 break;
             }
 
-            let pass = self.recheck(&changes, applied.keys())?;
+            let pass = self.recheck(chosen, &changes, applied.keys())?;
             for file in pass.run.report.files.iter() {
                 if let Some(change) = changes.get_mut(file.source().name()) {
                     change.file.after = Arc::clone(&file.parsed);
@@ -231,17 +312,23 @@ impl<'a> Trials<'a> {
 
             let errors = new_errors(&scope.before, &pass.run.report);
             let remaining = remaining_findings(&attempted, &scope.before, &pass.run.report);
-            let of_other_clients = scope.files_of_changed_clients(&pass);
             for name in pass.run.report.files.iter().map(|file| file.source().name()) {
                 let error = errors.get(name).copied().map(SideEffect::NewError);
                 let remaining_finding = remaining.get(name).copied().map(SideEffect::FindingRemains);
-                let other_client = of_other_clients.contains(name).then_some(SideEffect::OtherClient);
-                caused.insert(name.to_owned(), error.or(remaining_finding).or(other_client));
+                caused.insert(name.to_owned(), error.or(remaining_finding));
+            }
+            if scope.has_base {
+                clients.add(first, &pass);
             }
 
-            applied = apply_round(&pass, level, skipped, &mut changes);
+            let fixable = fixable_findings(&pass, pass.run.report.findings.iter(), level, skipped);
+            applied = apply_round(&pass, &fixable, level, &mut changes);
         }
 
+        // Two fixes may uncover a third that neither does alone.
+        for name in clients.files_of_others(chosen, changes.keys().map(String::as_str)) {
+            caused.entry(name.to_owned()).or_default().get_or_insert(SideEffect::OtherClient);
+        }
         for (name, change) in &mut changes {
             change.rejected = change.rejected.or(caused.remove(name).flatten());
         }
@@ -256,7 +343,7 @@ impl<'a> Trials<'a> {
                 fixed.circular = rules;
             }
         }
-        Ok(changes)
+        Ok(Trial { changes, clients })
     }
 }
 
@@ -293,20 +380,20 @@ fn remaining_findings<'a>(
 /// Applies the fixes of one pass. Returns the rules that changed each file.
 fn apply_round(
     pass: &Pass,
+    fixable: &[(Vec<FileId>, Vec<Finding>)],
     level: FixLevel,
-    skipped: &Skipped<'_>,
     changes: &mut Changes,
 ) -> BTreeMap<String, Vec<&'static str>> {
     let report = &pass.run.report;
     let mut applied: BTreeMap<String, Vec<&'static str>> = BTreeMap::new();
     let mut secrets = SecretsCache::new(report);
-    for (files, findings) in fixable_findings(pass, level, skipped) {
+    for (files, findings) in fixable {
         // The offsets of these edits are out of date, so they wait for the next round.
         if files.iter().any(|file| applied.contains_key(report.file(*file).source().name())) {
             continue;
         }
 
-        let (round, fixed) = fix::apply_and_list(&findings, level, |file| report.file(file).source());
+        let (round, fixed) = fix::apply_and_list(findings, level, |file| report.file(file).source());
         let mut fixed: Vec<_> =
             fixed.into_iter().filter_map(|finding| AppliedFix::of(finding, report, &mut secrets)).collect();
         let mut count = round.applied.len();
@@ -328,7 +415,7 @@ fn apply_round(
             });
 
             change.rejected =
-                change.rejected.or_else(|| fix::verify_fixes(&before, &after, file, &findings, level).err());
+                change.rejected.or_else(|| fix::verify_fixes(&before, &after, file, findings, level).err());
             if change.rejected.is_none() {
                 change.file.after = after;
                 change.file.fixes += std::mem::take(&mut count);
@@ -340,10 +427,15 @@ fn apply_round(
     applied
 }
 
-/// Returns the findings whose fixes edit only requested files, grouped by the files that they edit.
-fn fixable_findings(pass: &Pass, level: FixLevel, skipped: &Skipped<'_>) -> Vec<(Vec<FileId>, Vec<Finding>)> {
+/// Returns the `findings` of a pass whose fixes edit only requested files, grouped by the files that they edit.
+fn fixable_findings<'a>(
+    pass: &Pass,
+    findings: impl Iterator<Item = &'a Finding>,
+    level: FixLevel,
+    skipped: &Skipped<'_>,
+) -> Vec<(Vec<FileId>, Vec<Finding>)> {
     let mut by_files = Vec::new();
-    for finding in &pass.run.report.findings {
+    for finding in findings {
         let Some(fix) = finding.fix.as_ref().filter(|fix| level.includes(fix)) else { continue };
         let files = sorted_unique(fix.edits.iter().map(|edit| edit.file));
         let is_skipped = edit_targets(finding, &pass.run.report).any(|target| skipped.contains(&target));
