@@ -11,7 +11,7 @@ static NAMES: &[&str] = &include!(concat!(env!("OUT_DIR"), "/setting_names.rs"))
 /// Suffixes of known setting names whose values can contain credentials. `username` is included because it is
 /// often an API key.
 const SENSITIVE_ENDINGS: &[&str] =
-    &["certificates", "chain", "config", "extensions", "key", "options", "pem", "proxy", "username"];
+    &["certificates", "chain", "config", "extensions", "key", "options", "pem", "proxy", "user", "username"];
 
 /// Words that identify a key prefix as belonging to Kafka or one of its frameworks.
 const KAFKA_WORDS: &[&str] = &[
@@ -58,7 +58,7 @@ fn is_sensitive(name: &str) -> bool {
         ClientType::ALL.iter().flat_map(|client| id.definitions(*client)).any(Definition::is_secret)
     };
     let last_word = name.rsplit(['.', '_']).find(|word| *word != "url").unwrap_or(name);
-    SENSITIVE_ENDINGS.contains(&last_word)
+    SENSITIVE_ENDINGS.iter().any(|ending| ending.eq_ignore_ascii_case(last_word))
         || KeyId::named_in_any_family(name).any(is_password)
         || is_secret_key(name)
 }

@@ -4,7 +4,10 @@ use std::{borrow::Cow, ops::Range};
 
 use memchr::memchr2;
 
-use super::{HIDDEN, is_secret_key, mentions_secret, public::is_public_setting};
+use super::{
+    HIDDEN, is_secret_key, mentions_secret,
+    public::{is_public_setting, looks_like_name},
+};
 use crate::kafka::KeyId;
 
 /// The maximum number of addresses whose user info is redacted individually. No real setting has this many,
@@ -29,9 +32,9 @@ pub fn secret_parts(key: &str, value: &str) -> Vec<Range<usize>> {
         parts.push(parts[MAX_ADDRESSES - 1].end..value.len());
     }
 
-    // Hide everything from the first assigned secret or bearer token to the end.
-    if let Some(start) = assigned_secret_start(key, value).into_iter().chain(bearer_token_start(value)).min()
-    {
+    // Hide everything from the first assigned secret, bearer token or comment with a secret to the end.
+    let starts = [assigned_secret_start(key, value), bearer_token_start(value), secret_comment_start(value)];
+    if let Some(start) = starts.into_iter().flatten().min() {
         // A part that this one overlaps has to stay hidden from its own start.
         let start = parts.iter().find(|part| part.end > start).map_or(start, |part| part.start.min(start));
         parts.retain(|part| part.end <= start);
@@ -42,6 +45,12 @@ pub fn secret_parts(key: &str, value: &str) -> Vec<Range<usize>> {
 
 /// Returns the value with its secret parts replaced by `[hidden]`.
 pub fn redacted<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
+    // A user name is often an API key. It is not among the secret parts, because other settings may have the same text.
+    let is_client_key = || KeyId::named_in_any_family(key).next().is_some();
+    if !value.is_empty() && is_client_key() && !is_public_setting(key, value) {
+        return Cow::Borrowed(HIDDEN);
+    }
+
     let parts = secret_parts(key, value);
     if parts.is_empty() {
         return Cow::Borrowed(value);
@@ -134,12 +143,29 @@ fn bearer_token_start(value: &str) -> Option<usize> {
     (word_starts && !value[token..].trim().is_empty()).then_some(token)
 }
 
+/// Returns the offset of a marker with which a user may have meant to start a comment. `#{…}` is an expression.
+fn comment_start(value: &str) -> Option<usize> {
+    let mut words = [0].into_iter().chain(value.match_indices([' ', '\t']).map(|(at, _)| at + 1));
+    words.find(|at| {
+        let rest = &value[*at..];
+        rest.starts_with("//") || (rest.starts_with(['#', '!', ';']) && !rest.starts_with("#{"))
+    })
+}
+
+/// Returns the offset of the text of a trailing comment, if it mentions a secret or has a word that may be one.
+fn secret_comment_start(value: &str) -> Option<usize> {
+    let marker = comment_start(value)?;
+    let comment = value[marker..].trim_start_matches(['#', '!', '/', ';', ' ', '\t']);
+    (mentions_secret(comment) || !looks_like_name(comment.as_bytes())).then_some(value.len() - comment.len())
+}
+
 /// Returns the offset of the secret in a value that contains an assignment, such as `SSL_KEY_PASSWORD=x` or
 /// `password="x"`.
 ///
 /// No client setting has assignments in its value, so one found there is another line that was joined by
 /// mistake.
 fn assigned_secret_start(key: &str, value: &str) -> Option<usize> {
+    let has_placeholder = value.contains("${");
     let mut from = 0;
     while let Some(distance) = memchr2(b'=', b':', &value.as_bytes()[from..]) {
         let sign = from + distance;
@@ -151,14 +177,16 @@ fn assigned_secret_start(key: &str, value: &str) -> Option<usize> {
         let name = value[name_start..sign].trim_end_matches([' ', '"', '\'']);
         let name = name.rsplit([' ', '"', '\'']).next().unwrap_or(name);
         let after = &value[sign + 1..];
-        // These are not assignments: a scheme (`token:` before `//`), a path (`/run/secrets:x`), and a name
-        // without a value.
-        let assigns = !name.is_empty()
-            && !after.trim().is_empty()
-            && !after.starts_with("//")
-            && !value[..name_start].ends_with('/');
+        // These are not assignments: a scheme (`token:` before `//`), a path (`/run/secrets:x`, `/secret.yaml:1`), and a
+        // name without a value. A line that was appended to a path is one.
+        let is_bare_colon = value.as_bytes()[sign] == b':' && !after.starts_with(' ');
+        let ends_path = value[..name_start].ends_with('/')
+            && (has_placeholder || !name.rsplit_once('.').is_some_and(|(_, last)| mentions_secret(last)));
+        let is_host = value[..name_start].ends_with("//");
+        let is_in_address = is_bare_colon && (after.starts_with("//") || ends_path || is_host);
+        let assigns = !name.is_empty() && !after.trim().is_empty() && !is_in_address;
         let is_stray = || {
-            (value.as_bytes()[sign] == b'=' || after.starts_with(' '))
+            !is_bare_colon
                 && KeyId::named(key).is_some()
                 && !starts_with_port(after)
                 && !is_public_setting(name, after)
