@@ -13,7 +13,6 @@ use crate::{
         config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
         document::ClientKind,
     },
-    kafka::KeyId,
 };
 
 /// Quarkus, and other applications that use SmallRye Reactive Messaging.
@@ -79,12 +78,10 @@ impl Quarkus {
             ignored.first().map(|(definition, _)| *definition)
         };
         if let Some(declared) = declared {
-            // Beside Camel's clients, keys such as `kafka.topic.orders` are the application's own.
-            let are_application_keys = shared.iter().all(|setting| KeyId::named(&setting.key).is_none())
-                && !environment.definitions_under("camel.component.kafka").is_empty();
+            // Quarkus creates a client only for a channel, and gives it other defaults than the client's own.
             clients.push(ClientDraft {
                 settings: shared,
-                is_unused: are_application_keys || code.used.is_some(),
+                is_unused: true,
                 ..ClientDraft::new(Host::Quarkus, ClientKind::Clients, "kafka", declared)
             });
         }
