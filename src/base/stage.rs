@@ -56,6 +56,17 @@ pub(crate) fn are_before_production(environments: &[String]) -> bool {
     !environments.is_empty() && environments.iter().all(|name| Stage::preferring_production(name).is_early())
 }
 
+/// Sorts environments for a list that may be cut: production first, and the stages before it last.
+pub(crate) fn production_first(environments: &[String]) -> Vec<&str> {
+    let mut sorted: Vec<_> = environments.iter().map(String::as_str).collect();
+    sorted.sort_by_cached_key(|name| match Stage::preferring_production(name) {
+        Stage::Production => 0,
+        Stage::Unnamed => 1,
+        Stage::BeforeProduction => 2,
+    });
+    sorted
+}
+
 /// Splits a name or a path into words in lower case.
 pub(crate) fn words(name: &str) -> impl Iterator<Item = String> {
     name.split(|next: char| !next.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_lowercase)

@@ -13,7 +13,7 @@ use super::{
     model::{ClientReport, EXCLUDED_SHORTFALL, PolicyFinding, Row, WRITTEN_LEGEND},
 };
 use crate::{
-    base::{sort::sorted_unique, source::escaped, text::and_more},
+    base::{sort::sorted_unique, source::escaped, stage::production_first, text::and_more},
     engine::lint::PolicyStatus,
     input::document::Gap,
     kafka::DeliveryGuarantee,
@@ -378,7 +378,7 @@ fn short_names(row: &Row) -> [String; NAMES] {
     let name = name.trim_start_matches("binding ").trim_start_matches("channel ");
     let name = row.client.role.and_then(|role| name.strip_suffix(&format!(".{role}"))).unwrap_or(name);
 
-    let environments = match &row.client.environments[..] {
+    let environments = match &production_first(&row.client.environments)[..] {
         [first, others @ ..] if !others.is_empty() => format!("{} +{}", escaped(first), others.len()),
         _ => environments,
     };
