@@ -29,6 +29,8 @@ pub(crate) use idempotence::{IDEMPOTENCE_CONDITIONS, rules_out_idempotence};
 pub use java::{equals_ignoring_case, java_double, java_trim};
 pub use platform::{apache_release_for_platform, releases_beginning_with};
 pub use role::Role;
+#[cfg(feature = "system")]
+pub(crate) use secret::known_settings;
 pub use secret::{
     HIDDEN, is_common_word, is_secret_key, key_with_trailing_text, redacted, secret_in_key, secret_parts,
 };

@@ -17,7 +17,7 @@ use std::{collections::HashMap, path::PathBuf, sync::Arc};
 
 pub(crate) use self::checked_clients::{CheckedClients, PartlyCheckedFiles};
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
-pub(crate) use client_change::{ChangeStatus, ClientChange};
+pub(crate) use client_change::{ChangeStatus, ClientChange, UncomparedFile, ValueChanges};
 pub use json::{LazySequence, write_json};
 pub use keys::Values;
 pub(crate) use redaction::{Redaction, Redactions};

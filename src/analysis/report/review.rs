@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, path::PathBuf};
 
-use super::client_change::ClientChange;
+use super::client_change::ValueChanges;
 use crate::analysis::suppress::Suppressed;
 
 /// The exceptions of a run, and the effects of a change that are not findings.
@@ -18,7 +18,7 @@ pub(crate) struct Review {
     /// The path and description of each client whose guarantees changed without a loss.
     pub(crate) improvements: Vec<(String, String)>,
     /// The changed values of each client. `None` unless the run lists them.
-    pub(crate) changes: Option<Vec<ClientChange>>,
+    pub(crate) changes: Option<ValueChanges>,
     /// The name of the service that each file configures, if there is exactly one.
     pub(crate) services: HashMap<String, String>,
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::{
+    connection::Connection,
     deciding_lines::DecidingLines,
     listed_guarantee::{Answers, ListedGuarantee},
     values::ClientValues,
@@ -103,6 +104,7 @@ pub(crate) struct ListedClient {
     /// The files and environments that a `[[properties]]` block gives the client.
     pub(crate) declared: Option<Arc<DeclaredClient>>,
     pub(crate) lines: DecidingLines,
+    pub(crate) connection: Connection,
     /// The effective values, if the run lists those that changed.
     pub(crate) values: Option<ClientValues>,
     /// The value of `auto.offset.reset` as written.
@@ -182,6 +184,7 @@ impl ListedClient {
             placeholder_defaults: Vec::new(),
             project_facts: ProjectFacts::default(),
             lines: DecidingLines::default(),
+            connection: Connection::default(),
             values: None,
             offset_reset: None,
             needs_window: false,

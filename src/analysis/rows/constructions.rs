@@ -82,6 +82,7 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
     client.lines.settings.append(&mut other.lines.settings);
     client.lines.weak.append(&mut other.lines.weak);
     client.group.take_if(|group| other.group.as_ref() != Some(group));
+    client.connection.merge(&other.connection);
     if let (Some(values), Some(others)) = (&mut client.values, &other.values) {
         values.merge(others);
     }

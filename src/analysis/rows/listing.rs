@@ -6,6 +6,7 @@ use foldhash::quality::FixedState;
 
 use super::{
     clients::{ListedClient, PlaceholderDefault, join_names},
+    connection::Connection,
     deciding_lines::{DecidingLines, id_entries},
     listed_guarantee::ListedGuarantee,
     values::ClientValues,
@@ -32,7 +33,7 @@ use crate::{
 /// The fields of a [`ListedClient`] that a caller needs.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RowDetail {
-    /// Enough to show or count the row. Its `lines`, `own_ids`, `settings_hash` and `distinctive_settings` stay empty.
+    /// Enough to show or count the row. Its `lines`, `connection`, `own_ids`, `settings_hash` and `distinctive_settings` stay empty.
     Guarantees,
     /// All fields but `values`, for comparing revisions or sizing a transaction timeout.
     Full,
@@ -78,7 +79,7 @@ impl ListedClient {
         self.failing_on = self.failing_on.union(release_if_failing(client));
         self.failing_line = self.failing_line.take().or_else(|| failing_line(client));
         if let Some(values) = &mut self.values {
-            values.merge(&ClientValues::of(client));
+            values.merge(&ClientValues::of(config, client));
         }
         for cell in &mut self.guarantees {
             cell.add_release(config, client, written);
@@ -189,16 +190,36 @@ impl<'a> ResolvablePart<'a> {
         site.into_iter().chain(spans).find(|span| !span.is_empty())
     }
 
+    /// Gives the row of a part without a role the values that all of its possible clients have.
+    fn add_values_of_any_role(&self, row: &mut ListedClient, detail: RowDetail) {
+        let mut is_first = true;
+        self.for_each_client(|config, client| {
+            if std::mem::take(&mut is_first) {
+                row.connection = Connection::of(config, client);
+            }
+            if detail == RowDetail::Values {
+                let values = ClientValues::of(config, client);
+                match &mut row.values {
+                    Some(common) => common.merge(&values),
+                    None => row.values = Some(values),
+                }
+            }
+        });
+    }
+
     fn listed_clients(&self, detail: RowDetail) -> Vec<ListedClient> {
         let configured = self.input.client;
         let evidence = policy::client_evidence_level(&self.input);
         if self.has_unknown_role() {
-            let client = ListedClient::unresolved(
+            let mut client = ListedClient::unresolved(
                 configured,
                 self.client_span(Role::Admin),
                 UNKNOWN_ROLE.into(),
                 evidence,
             );
+            if detail != RowDetail::Guarantees {
+                self.add_values_of_any_role(&mut client, detail);
+            }
             return vec![ListedClient { keys: vec![self.key(None)], ..client }];
         }
 
@@ -229,8 +250,12 @@ impl<'a> ResolvablePart<'a> {
             row.project_facts = ProjectFacts::of(configured);
             if detail != RowDetail::Guarantees {
                 row.add_full_detail(client, written.as_ref());
+                row.connection = written.as_ref().map_or_else(
+                    || Connection::of(config, client),
+                    |written| Connection::of(config, written),
+                );
             }
-            row.values = (detail == RowDetail::Values).then(|| ClientValues::of(client));
+            row.values = (detail == RowDetail::Values).then(|| ClientValues::of(config, client));
 
             row.role = Some(role);
             row.releases = VersionSet::one(version);

@@ -1,6 +1,7 @@
 //! The rows that `guarantees` lists, one for each client, and the requirements that their cells must meet.
 
 mod clients;
+pub(crate) mod connection;
 mod constructions;
 pub(crate) mod deciding_lines;
 pub(crate) mod delivery_mode;
@@ -20,5 +21,5 @@ pub(crate) use self::{
     listing::{RowDetail, editable_parts, for_each_resolved_client, list_clients},
     requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
     uncommitted_reads::report_uncommitted_reads,
-    values::ChangedValue,
+    values::{ChangedValue, ShownValue},
 };

@@ -180,7 +180,9 @@ fn write_format(
         }
     }
     if prints_summary(args, target) {
-        write_changes(run.details.review.changes.as_deref().unwrap_or_default(), args.verbose, out)?;
+        if let Some(changes) = &run.details.review.changes {
+            write_changes(changes, args.verbose, style, out)?;
+        }
         for line in verdict.summarize(Some(style)).lines {
             writeln!(out, "{line}")?;
         }

@@ -71,8 +71,8 @@ pub(super) fn impact_rank(key: KeyId) -> usize {
 mod tests {
     use super::*;
     use crate::{
-        engine::upgrade::no_effect::are_equivalent,
         kafka::{ClientType, Default},
+        model::effective::are_equivalent,
     };
 
     #[test]

@@ -3,7 +3,6 @@
 use super::{
     impact::{impact_of, impact_rank},
     implied::implied_setting,
-    no_effect::{NoEffect, no_effect_reason},
     porting,
     release_path::ReleasePath,
 };
@@ -11,7 +10,7 @@ use crate::{
     base::version::Version,
     input::document::Because,
     kafka::{KeyId, Value},
-    model::effective::{Effective, SetBy, Setting},
+    model::effective::{Effective, NoEffect, SetBy, Setting, UsedFeatures, no_effect_reason},
 };
 
 /// A setting whose effective value changes. Use [`implied_setting`] on each side to get the values.
@@ -52,6 +51,7 @@ pub(super) fn find_changes<'a>(
     };
     let removed = keys(from).into_iter().filter(|key| to.setting(*key).is_none());
 
+    let features = [from, to].map(UsedFeatures::of);
     let changes = keys(to).into_iter().chain(removed).filter_map(|key| {
         let before = implied_setting(from, key)?;
         let after = implied_setting(to, key)?;
@@ -74,7 +74,12 @@ pub(super) fn find_changes<'a>(
             }),
             entry: after.entry(),
             because: describe_impact(&before, &after),
-            idle: no_effect_reason(from, to, [&before, &after]),
+            idle: no_effect_reason(
+                key,
+                features.each_ref(),
+                [&before.value, &after.value],
+                [before.origin, after.origin],
+            ),
         })
     });
 

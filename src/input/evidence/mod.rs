@@ -9,6 +9,7 @@
 //! | Module | Finds |
 //! |---|---|
 //! | `settings` | delivery settings, broker addresses, connector classes and bindings |
+//! | `any_setting` | the lines that set any Kafka setting, for a comparison |
 //! | `assignments` | the lines that set a name which its caller gives |
 //! | `access` | whether the code around a key reads it, writes it or only names it |
 //! | `lookups` | the lines that read a key, or name a JAAS file |
@@ -20,6 +21,8 @@
 //! | `dependencies` | Kafka libraries in build files |
 
 pub(crate) mod access;
+#[cfg(feature = "system")]
+pub(crate) mod any_setting;
 mod assignments;
 mod comments;
 #[cfg(feature = "system")]

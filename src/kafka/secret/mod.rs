@@ -10,6 +10,8 @@ mod value;
 
 use std::sync::LazyLock;
 
+#[cfg(feature = "system")]
+pub(crate) use self::public::known_settings;
 pub(crate) use self::public::{is_known_setting, is_public_setting, looks_like_name};
 pub use self::value::{redacted, secret_parts};
 use super::{ClientType, KeyId};

@@ -53,6 +53,12 @@ pub(crate) fn is_known_setting(name: &str) -> bool {
     NAMES.binary_search(&name).is_ok()
 }
 
+/// Returns the dotted names of all settings that Kafka or a product around it defines.
+#[cfg(feature = "system")]
+pub(crate) fn known_settings() -> impl Iterator<Item = &'static str> {
+    NAMES.iter().copied()
+}
+
 fn is_sensitive(name: &str) -> bool {
     let is_password = |id: KeyId| {
         ClientType::ALL.iter().flat_map(|client| id.definitions(*client)).any(Definition::is_secret)

@@ -39,6 +39,7 @@ mod idempotence;
 mod jaas;
 mod kafka_go;
 mod librdkafka;
+mod no_effect;
 mod parse;
 mod placeholder;
 mod problem;
@@ -59,6 +60,10 @@ pub use construction::{Construction, Reason, Refusal, StartupVerdict};
 pub(crate) use consumer::SESSION_KEYS;
 pub use era::Era;
 pub use guarantees::{Acknowledged, GroupProtocol, Guarantees, Reads};
+pub use no_effect::NoEffect;
+#[cfg(test)]
+pub(crate) use no_effect::are_equivalent;
+pub(crate) use no_effect::{UsedFeatures, no_effect_reason};
 pub(crate) use placeholder::is_unknown;
 pub use placeholder::{is_placeholder, is_placeholder_of};
 pub(crate) use problem::{Cause, Impact, ResolverProblem};

@@ -4,11 +4,16 @@ use super::{
     config::FrameworkConfig,
     connect::valid_topic_creation_values,
     keys::{self, find},
+    streams::EXACTLY_ONCE_COMMIT_INTERVAL_MS,
     table::{CLASSES, CLIENTS, ClientSpec, Framework, KEYS, Key, ValueCheck},
 };
 use crate::{
-    base::version::{Version, VersionSet},
+    base::{
+        sort::unique_in_order,
+        version::{Version, VersionSet},
+    },
     kafka::{Default, KeyId, Type, Validator, java_trim},
+    model::effective::RawSetting,
 };
 
 /// The valid values of a framework key.
@@ -35,6 +40,14 @@ pub struct FrameworkKey {
     pub default: Default,
     /// The valid values.
     pub accepts: Accepts,
+}
+
+/// One of a framework's own keys in a configuration.
+pub(crate) struct OwnKey<'a> {
+    pub(crate) name: &'static str,
+    pub(crate) kind: Type,
+    pub(crate) default: Default,
+    pub(crate) setting: Option<&'a RawSetting<'a>>,
 }
 
 impl FrameworkKey {
@@ -140,6 +153,25 @@ impl FrameworkConfig<'_> {
     #[must_use]
     pub fn entry(&self, name: &str) -> Option<usize> {
         self.settings.iter().chain(&self.connector_settings).rfind(|line| line.key == name)?.by.entry()
+    }
+
+    /// Returns the keys that the framework itself reads in a release, each with the setting that it gets.
+    pub(crate) fn own_keys(&self, version: Version) -> Vec<OwnKey<'_>> {
+        let setting =
+            |name: &str| self.settings.iter().chain(&self.connector_settings).rfind(|line| line.key == name);
+        let is_exactly_once = setting("processing.guarantee")
+            .is_some_and(|mode| java_trim(mode.value).starts_with("exactly_once"));
+
+        let frameworks = unique_in_order([self.framework, self.framework.validating_framework()]);
+        let keys = frameworks.into_iter().flat_map(|framework| keys::in_release(framework, version));
+        let own_key = |key: &'static Key| {
+            // Streams replaces this default after it has parsed its settings.
+            let is_replaced = is_exactly_once && key.name == "commit.interval.ms";
+            let default =
+                if is_replaced { Default::Number(EXACTLY_ONCE_COMMIT_INTERVAL_MS) } else { key.default };
+            OwnKey { name: key.name, kind: key.kind, default, setting: setting(key.name) }
+        };
+        keys.map(own_key).collect()
     }
 
     /// Returns the index and client key of each entry that reaches a client on any release.

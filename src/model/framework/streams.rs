@@ -10,6 +10,8 @@ use crate::{
     model::effective::{RawSetting, Reason, Refusal, is_unknown},
 };
 
+/// The default of `commit.interval.ms` with exactly-once.
+pub(super) const EXACTLY_ONCE_COMMIT_INTERVAL_MS: i64 = 100;
 const TRANSACTION_TIMEOUT: &str = "producer.transaction.timeout.ms";
 
 /// Determines the processing mode that `processing.guarantee` selects.
@@ -113,7 +115,7 @@ fn check_commit_interval(
         let Some(explicit) = file.last_setting(name) else { return Some(default) };
         Value::parse(kind, explicit.value).ok().and_then(|value| value.as_number())
     };
-    let interval = number("commit.interval.ms", Type::Long, 100)?;
+    let interval = number("commit.interval.ms", Type::Long, EXACTLY_ONCE_COMMIT_INTERVAL_MS)?;
     let Some(timeout) = number(TRANSACTION_TIMEOUT, Type::Int, 10_000) else {
         let is_placeholder = file
             .last_setting(TRANSACTION_TIMEOUT)

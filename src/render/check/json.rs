@@ -9,7 +9,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
-    changes::ChangeJson,
+    changes::json::{ChangeJson, NotComparedJson},
     display::{is_free_of_secrets, rule_url},
     sites::{ConstructionSite, construction_sites},
 };
@@ -48,6 +48,9 @@ pub struct CheckJson<
     /// The effective values that differ from the base, for each client. Only with `--diff-base`.
     #[serde(skip_serializing_if = "Option::is_none")]
     changes: Option<Vec<ChangeJson>>,
+    /// The files with changed Kafka settings whose effect is not in `changes`. Only with `--diff-base`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    not_compared: Option<Vec<NotComparedJson>>,
     /// The totals.
     summary: SummaryJson,
 }
@@ -55,8 +58,8 @@ pub struct CheckJson<
 #[derive(Serialize, JsonSchema, Debug)]
 #[schemars(rename = "Notice")]
 struct NoticeJson {
-    /// `gate-weakened`, `guarantee-in-doubt`, `guarantee-lost`, `offset-reset`, `outside-source`, `requirement-ignored` or
-    /// `weaker-line`.
+    /// `gate-weakened`, `guarantee-in-doubt`, `guarantee-lost`, `id-changed`, `offset-reset`, `outside-source`,
+    /// `requirement-ignored` or `weaker-line`.
     kind: &'static str,
     /// The configuration file, or the file of the client.
     path: String,
@@ -313,7 +316,11 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
         not_checked: LazySequence::new(not_checked),
         notices: (!review.notices.is_empty()).then(|| notices.collect()),
         suppressed,
-        changes: review.changes.as_ref().map(|changes| changes.iter().map(Into::into).collect()),
+        changes: review.changes.as_ref().map(|changes| changes.clients.iter().map(Into::into).collect()),
+        not_compared: review
+            .changes
+            .as_ref()
+            .map(|changes| changes.not_compared.iter().map(Into::into).collect()),
         summary,
     };
     write_json(&json, out)

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    changes::{self, ChangeRow, MAX_SHOWN},
+    changes::{self, ChangeRow, Detail, MAX_SHOWN, MAX_VALUE_CHARS, shorten::shorten},
     display::{DisplayFinding, path_from_root},
     exceptions::describe_reason,
     repeats::{OutputItem, format_omitted, truncate_repeats},
@@ -15,10 +15,11 @@ use super::{
 };
 use crate::{
     analysis::finding::Finding,
-    analysis::report::{GateNotice, Report, Review, SecretsCache},
+    analysis::report::{GateNotice, Report, Review, SecretsCache, UncomparedFile},
     analysis::suppress::Suppressed,
     base::rule_id,
     base::sort::{group_by_key, sorted_unique},
+    base::text::and_more,
     render::{escaped, pluralize},
 };
 
@@ -56,7 +57,10 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
 
     let improvements = review.improvements.iter().map(|(path, text)| [file(path), prose(text)]);
     write_table(["Where", "Changed guarantees"], improvements, out)?;
-    write_changes(&changes::rows(review.changes.as_deref().unwrap_or_default()), out)?;
+    if let Some(changes) = &review.changes {
+        write_changes(&changes::rows(&changes.clients), out)?;
+        write_uncompared(&changes.not_compared, out)?;
+    }
 
     let mut totals = vec![pluralize(report.files.len(), "file") + &release_clause(report)];
     totals.extend(omission_clauses(report));
@@ -65,13 +69,13 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
 
 /// Writes the changed values, folded if there are many.
 fn write_changes(rows: &[ChangeRow], out: &mut dyn Write) -> io::Result<()> {
-    let cells = |row: &ChangeRow| match &row.values {
-        Some([from, to]) => [
+    let cells = |row: &ChangeRow| match &row.detail {
+        Detail::Values(values) => [
             code_span(&row.subject),
-            format!("{} → {}", code_span(from), code_span(to)),
+            shorten(values, MAX_VALUE_CHARS).map(|value| code_span(&value)).join(" → "),
             plain_text(&row.clients),
         ],
-        None => [plain_text(&row.subject), String::new(), plain_text(&row.clients)],
+        Detail::Prose(words) => [&row.subject, words, &row.clients].map(|text| plain_text(text)),
     };
 
     let is_folded = rows.len() > MAX_SHOWN;
@@ -80,6 +84,16 @@ fn write_changes(rows: &[ChangeRow], out: &mut dyn Write) -> io::Result<()> {
     }
     write_table(["Changed value", "From → to", "Clients"], rows.iter().map(cells), out)?;
     if is_folded { writeln!(out, "\n</details>") } else { Ok(()) }
+}
+
+fn write_uncompared(files: &[UncomparedFile], out: &mut dyn Write) -> io::Result<()> {
+    const MAX_NAMED: usize = 50;
+    if files.is_empty() {
+        return Ok(());
+    }
+    let names: Vec<_> = files.iter().take(MAX_NAMED).map(|file| code_span(&file.path)).collect();
+    let others = and_more(files.len() - names.len());
+    writeln!(out, "\n{}: {}{others}.", changes::introduce_uncompared(files), names.join(", "))
 }
 
 fn heading(report: &Report, review: &Review) -> String {

@@ -44,7 +44,7 @@ pub use style::severity_style;
 pub use summary::summary;
 #[cfg(feature = "system")]
 pub(crate) use {
-    changes::write_changes, diff::write_patch, old_findings::with_old_findings,
+    changes::text::write_changes, diff::write_patch, old_findings::with_old_findings,
     sarif::write_for_code_scanning, text::write_findings,
 };
 

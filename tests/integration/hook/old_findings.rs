@@ -10,7 +10,7 @@ const OLD: &str = "clicks/producer.properties";
 fn another_id_or_another_value_of_an_ignored_line_is_the_same_mistake() {
     let spring = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.consumer.group-id=a\n";
     let transactions = |prefix| format!("{spring}spring.kafka.producer.transaction-id-prefix={prefix}\n");
-    assert_eq!(edit("application.properties", &transactions("tx1."), &transactions("tx.")), "");
+    assert_eq!(edit("application.properties", &transactions("tx1."), &transactions("tx.")), "id-changed");
     let misspelt = |value| format!("bootstrap.servers=k:9092\nacks=all\nlinger.mss={value}\n");
     assert_eq!(edit(OLD, &misspelt(5), &misspelt(10)), "");
     let invalid = |value| format!("bootstrap.servers=k:9092\nacks=all\nlinger.ms={value}\n");

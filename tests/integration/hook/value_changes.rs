@@ -14,15 +14,15 @@ use crate::{project::Project, sample::sample_size};
 
 const FILE: &str = "producer.properties";
 
-/// Returns the rows of the text's table, with single spaces.
-fn table(project: &Project, flags: &str) -> Vec<String> {
-    let out = project.run_line(&format!("{HOOK} {flags}")).out;
+/// Returns the rows of the text's table, each on one line with single spaces.
+pub(super) fn table(project: &Project, flags: &str) -> Vec<String> {
+    let out = project.run_line(&format!("{HOOK} {flags}")).out.replace("\n      ", " ");
     let rows =
         out.lines().skip_while(|line| *line != "Changed values").skip(1).take_while(|line| !line.is_empty());
     rows.map(crate::project::unwrapped).collect()
 }
 
-fn edited(before: &str, after: &str) -> Project {
+pub(super) fn edited(before: &str, after: &str) -> Project {
     let [before, after] = [before, after].map(|lines| format!("bootstrap.servers=k:9092\n{lines}\n"));
     staged(&[CLIENT, (FILE, &before)], &[(FILE, &after)])
 }
@@ -66,22 +66,30 @@ fn a_derived_value_counts_and_delivery_settings_come_first() {
 }
 
 #[test]
-fn an_unknown_value_counts_only_beside_a_known_one() {
+fn a_placeholder_is_shown_as_it_is_written() {
     assert_eq!(
         table(&edited("batch.size=5", "batch.size=${A}"), ""),
-        ["batch.size 5 → ? producer.properties"]
+        ["batch.size 5 → ${A} producer.properties"]
     );
-    assert_eq!(table(&edited("batch.size=${A}", "batch.size=${B}"), ""), [""; 0]);
+    assert_eq!(table(&edited("batch.size=${A}", "batch.size = ${A}"), ""), [""; 0]);
+
+    let project = edited("batch.size=${A}", "batch.size=${B}");
+    assert_eq!(table(&project, ""), ["batch.size ${A} → ${B} producer.properties"]);
+    let setting = &project.json(HOOK)["changes"][0]["settings"][0];
+    assert_eq!([&setting["to"], &setting["to_written"]], [&Value::Null, &json!("${B}")]);
+
+    let [before, after] =
+        ["5", "${LINGER:5}"].map(|value| format!("spring.kafka.producer.properties.linger.ms={value}\n"));
+    let project =
+        staged(&[CLIENT, ("application.properties", &before)], &[("application.properties", &after)]);
+    assert_eq!(table(&project, ""), ["linger.ms 5 → ${LINGER:5} application.properties"]);
 }
 
 #[test]
 fn the_defaults_that_an_unread_source_may_change_are_one_row() {
     let project = edited("acks=all", "acks=all\ninclude=absent.properties");
     let rows = table(&project, "-v");
-    assert!(
-        rows.len() < 8 && rows.last().unwrap() == "unset keys default → ? producer.properties",
-        "{rows:?}"
-    );
+    assert!(rows.len() < 8 && rows.last().unwrap() == "other keys known → ? producer.properties", "{rows:?}");
     assert!(project.json(HOOK)["changes"][0]["settings"].as_array().unwrap().len() > 50);
 }
 
@@ -93,7 +101,10 @@ fn a_generated_client_id_is_not_listed() {
 
     let [before, after] = ["a", "b"].map(|id| format!("bootstrap.servers=k:9092\napplication.id={id}\n"));
     let project = staged(&[CLIENT, ("streams.properties", &before)], &[("streams.properties", &after)]);
-    assert_eq!(table(&project, ""), ["group.id a → b streams.properties"]);
+    assert_eq!(
+        table(&project, ""),
+        ["application.id a → b 2 clients: streams.properties", "group.id a → b streams.properties"]
+    );
 }
 
 #[test]
@@ -129,7 +140,10 @@ fn new_and_removed_clients_are_listed_but_no_tests() {
     );
     assert_eq!(
         table(&project, ""),
-        ["new consumer b/consumer.properties", "removed producer a/producer.properties"]
+        [
+            "new consumer 3.9.1: no known guarantee b/consumer.properties",
+            "removed producer a/producer.properties"
+        ]
     );
 }
 
@@ -314,4 +328,38 @@ fn the_list_equals_the_difference_between_the_effective_values() {
         listed.len()
     });
     assert!(counts.sum::<usize>() > sample_size(15, 100));
+}
+
+#[test]
+fn every_row_fits_the_terminal() {
+    let class = |name: &str| format!("partitioner.class=com.example.orders.infrastructure.kafka.{name}");
+    let path = "a-service-with-a-very-long-name/src/of/its/many/configuration/files/producer.properties";
+    let before = format!("acks=all\n{}\nclient.id={}\n", class("ByCustomer"), "a".repeat(200));
+    let after = format!("acks=all\n{}\nclient.id={}\n", class("ByRegion"), "b".repeat(200));
+    let out = staged(&[CLIENT, (path, &before)], &[(path, &after)]).run_line(HOOK).out;
+
+    assert!(out.contains("…ByCustomer → …ByRegion"), "{out}");
+    // A path is not broken, so that it can be copied.
+    assert!(out.lines().all(|line| line.chars().count() <= 80 || line.trim() == path), "{out}");
+}
+
+#[test]
+fn ids_and_security_come_before_other_values_and_defaults_last() {
+    let project = staged(
+        &[CLIENT, (FILE, "acks=all\nbatch.size=1\nsecurity.protocol=SSL\nretries=5\n")],
+        &[
+            ("ackward.toml", "client = '4.0.0'\n"),
+            (FILE, "acks=all\nbatch.size=2\nsecurity.protocol=PLAINTEXT\nretries=6\n"),
+        ],
+    );
+    let rows = table(&project, "-v");
+    let keys: Vec<_> = rows.iter().map(|row| row.split(' ').next().unwrap()).collect();
+    assert_eq!(keys[..5], ["retries", "security.protocol", "kafka-clients", "batch.size", "linger.ms"]);
+}
+
+#[test]
+fn a_huge_value_is_listed_by_its_length() {
+    let [before, after] = ["a", "b"].map(|letter| format!("client.id={}", letter.repeat(210_000)));
+    let setting = edited(&before, &after).json(HOOK)["changes"][0]["settings"][0].take();
+    assert_eq!([&setting["from"], &setting["to"]], [&json!("[210000 bytes]"); 2]);
 }

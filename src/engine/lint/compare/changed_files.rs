@@ -1,4 +1,4 @@
-//! Lists the files that a change edits, adds or deletes, as far as they can matter in production.
+//! Lists the files that a change edits, adds or deletes, as far as they can matter.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
@@ -28,12 +28,34 @@ pub(super) struct ChangedFile {
     pub(super) is_in_new_module: bool,
 }
 
+impl ChangedFile {
+    pub(super) const fn sides(&self) -> [Option<&Source>; 2] {
+        [self.old.as_ref(), self.now.as_ref()]
+    }
+
+    /// Returns the current name, or the old one of a deleted file.
+    pub(super) fn name(&self) -> &str {
+        self.now.as_ref().or(self.old.as_ref()).map_or("", Source::name)
+    }
+}
+
+/// Returns the changed files that can matter in production.
 pub(super) fn changed_files(base: &BasePass, old: &OldFiles<'_>, request: &FileRequest) -> Vec<ChangedFile> {
+    changed_files_where(base, old, request, is_for_production)
+}
+
+/// Returns the changed files whose path in the repository `is_wanted`.
+pub(super) fn changed_files_where(
+    base: &BasePass,
+    old: &OldFiles<'_>,
+    request: &FileRequest,
+    is_wanted: fn(&str) -> bool,
+) -> Vec<ChangedFile> {
     let changed: HashSet<&Path> = base.changed.iter().map(AsRef::as_ref).collect();
     let read = |input: &Input, lookup: &Lookup| {
         let path = input.path(&lookup.here);
         let counts = path.ancestors().any(|above| changed.contains(above))
-            && is_for_production(&base.root.relative_path(&input.shown))
+            && is_wanted(&base.root.relative_path(&input.shown))
             && !lookup.is_excluded_or_test(&path);
         if !counts {
             return None;
@@ -102,16 +124,20 @@ pub(super) fn gained_settings(files: &[ChangedFile]) -> HashMap<String, String> 
 }
 
 /// Whether a path in the repository is not that of documentation, an example or a stage before production.
-fn is_for_production(path: &str) -> bool {
+pub(super) fn is_for_production(path: &str) -> bool {
     // A package may be called `example` or `dev`.
     let outside_packages = match path.split_once("src/") {
         Some((above, _)) if is_source_code(path) => above,
         _ => path,
     };
-    let is_test_code = is_source_code(path)
-        && path.rsplit('/').take(1).flat_map(split_words).any(|word| matches!(word, "spec" | "test"));
-    !is_documentation(path.as_ref())
-        && !is_test_code
+    is_outside_tests(path)
         && !Stage::preferring_production(outside_packages).is_early()
         && !split_words(outside_packages).any(|word| EXAMPLES.contains(&word))
+}
+
+/// Whether a path in the repository is not that of documentation, or of code that is named like a test.
+pub(super) fn is_outside_tests(path: &str) -> bool {
+    let is_test_code = is_source_code(path)
+        && path.rsplit('/').take(1).flat_map(split_words).any(|word| matches!(word, "spec" | "test"));
+    !is_documentation(path.as_ref()) && !is_test_code
 }

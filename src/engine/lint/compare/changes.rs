@@ -10,9 +10,10 @@ use super::{
     base_pass::{BasePass, History},
     base_renders::UncomparedRenders,
     blame::report_changes,
-    changed_files::{changed_files, gained_settings},
+    changed_files::{ChangedFile, changed_files, gained_settings},
     changed_lines::ChangedLines,
     client_pairs::Pairing,
+    connection_changes::connection_changes,
     deleted_logins::deleted_logins,
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     line_users::LineUsers,
@@ -29,7 +30,7 @@ use super::{
     window_changes::UncheckedWindow,
 };
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::{report::GateNotice, rows::ListedClient},
     engine::lint::{pass::run::Pass, request::file_request::FileRequest},
 };
 
@@ -54,6 +55,7 @@ pub(super) struct Changes {
     windows: Vec<UncheckedWindow>,
     resets: BTreeSet<OffsetReset>,
     weaker_lines: BTreeSet<WeakerLine>,
+    connections: BTreeSet<GateNotice>,
     exits: BTreeSet<PipelineExit>,
     moves: Vec<MovedRelease>,
 }
@@ -85,9 +87,10 @@ impl Changes {
 
         // In a merge, a client must have been in a pipeline of both parents.
         let exits = bases.iter().map(|base| pipeline_exits(&base.pairing.pairs, [&base.pass.pass, pass]));
-        let exits =
-            exits.reduce(|ours, theirs| ours.into_iter().filter(|exit| theirs.contains(exit)).collect());
 
+        let files: Vec<_> =
+            bases.iter().zip(lines.bases).map(|(base, old)| changed_files(base.pass, old, request)).collect();
+        let with_files = || bases.iter().zip(&files);
         let fits = [&old.pass.fits, &pass.fits];
         Self {
             clients,
@@ -99,8 +102,12 @@ impl Changes {
                 .chain(UncheckedWindow::weakened(fits))
                 .collect(),
             resets: binding.iter().filter_map(|pair| OffsetReset::between(*pair, lines)).collect(),
-            weaker_lines: weaker_since_all(bases, lines.bases, request, pass),
-            exits: exits.unwrap_or_default(),
+            weaker_lines: common(with_files().map(|(base, files)| weaker_since(base, files, pass))),
+            connections: common(
+                with_files()
+                    .map(|(base, files)| connection_changes(base.pass, &base.pairing.pairs, files, pass)),
+            ),
+            exits: common(exits),
             moves: MovedRelease::find_all(
                 bases.iter().map(|base| (base.pairing, &base.pass.request.lookup)),
                 lines,
@@ -150,6 +157,7 @@ impl Changes {
         }
 
         report.notices.extend(describe_exits(self.exits));
+        report.notices.extend(self.connections);
 
         // These come last, because a weaker line gets a notice only if nothing else has reported it.
         report.add_weaker_lines(self.weaker_lines);
@@ -157,22 +165,22 @@ impl Changes {
     }
 }
 
-/// Returns the lines that are weaker than in each of `bases`. `old_files` has the files of each base.
-fn weaker_since_all(
-    bases: &[Base<'_, '_>],
-    old_files: &[OldFiles<'_>],
-    request: &FileRequest,
+/// Returns the lines that are weaker than in a base. `files` are those that differ from it.
+fn weaker_since(
+    Base { pass: base, pairing }: &Base<'_, '_>,
+    files: &[ChangedFile],
     now: &Pass,
 ) -> BTreeSet<WeakerLine> {
-    let by_base = bases.iter().zip(old_files).map(|(Base { pass: base, pairing }, old)| {
-        let files = changed_files(base, old, request);
-        let users = || LineUsers::new(&base.pass.clients, &now.clients, pairing);
-        let mut lines = weaker_lines(&files, users);
-        lines.extend(lowered_replicas(&files));
-        lines.extend(deleted_logins(&files, &base.pass, now, &pairing.pairs));
-        lines
-    });
+    let users = || LineUsers::new(&base.pass.clients, &now.clients, pairing);
+    let mut lines = weaker_lines(files, users);
+    lines.extend(lowered_replicas(files));
+    lines.extend(deleted_logins(files, &base.pass, now, &pairing.pairs));
+    lines
+}
+
+/// Returns the changes that are new to each base.
+fn common<T: Ord>(by_base: impl Iterator<Item = BTreeSet<T>>) -> BTreeSet<T> {
     by_base
-        .reduce(|ours, theirs| ours.into_iter().filter(|line| theirs.contains(line)).collect())
+        .reduce(|ours, theirs| ours.into_iter().filter(|change| theirs.contains(change)).collect())
         .unwrap_or_default()
 }

@@ -23,10 +23,11 @@ use super::{
     release_changes::findings_of_new_releases,
     restored_names::remove_steps_for_restored_names,
     review::Comparison,
-    value_changes,
+    uncompared_files::uncompared_files,
+    value_changes::ComparedClients,
 };
 use crate::{
-    analysis::report::Baseline,
+    analysis::report::{Baseline, ValueChanges},
     analysis::rows::ListedClient,
     base::text::join_and,
     engine::lint::{
@@ -62,11 +63,6 @@ pub(crate) fn apply(
 
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
-    let values = if request.lookup.options().lists_changes {
-        value_changes::find(&old.pass.clients, &pass.clients, pairs)
-    } else {
-        Vec::new()
-    };
 
     // A merge commit does not introduce the changes that its other parent made since the merge base.
     let merged = if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
@@ -101,6 +97,13 @@ pub(crate) fn apply(
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
     for (index, change) in findings_of_new_releases(pairs, &lines, pass, context) {
         pass.run.report.findings[index].add_note(format!("this finding is new because {change}"));
+    }
+
+    let mut values = ValueChanges::default();
+    if request.lookup.options().lists_changes {
+        let compared = ComparedClients::find(&old.pass.clients, &pass.clients, pairs, &lines);
+        values.not_compared = uncompared_files(&compared, &old, &files[0], request, pass);
+        values.clients = compared.changes;
     }
 
     let inherited = merged.as_ref().map_or_default(OtherParent::pairs_since_fork);

@@ -36,7 +36,7 @@
 //! `line_users` shows it to be harmless.
 //!
 //! `window_changes` blocks a saved window that can no longer be checked. `offset_reset`, `replica_changes`,
-//! `pipeline_exits` and `deleted_logins` only add notices.
+//! `pipeline_exits`, `deleted_logins` and `connection_changes` only add notices.
 //!
 //! In a merge, the other parent is a second base, and a change counts only if it is new to both.
 //!
@@ -52,7 +52,7 @@
 //! - `release_changes` tells why an untouched line has a new finding.
 //! - `baseline` reads and writes baseline files.
 //! - `review` and `gate_notices` tell a reviewer about new exceptions and a weakened policy, and `value_changes` about the
-//!   effective values that differ.
+//!   effective values that differ. `succession` and `lone_rows` keep out what never ran, and `uncompared_files` names the rest.
 
 mod added_values;
 mod base_pass;
@@ -65,6 +65,7 @@ mod changed_files;
 mod changed_lines;
 mod changes;
 mod client_pairs;
+mod connection_changes;
 mod deleted_logins;
 pub(super) mod diff_base;
 mod exactly_once;
@@ -73,6 +74,7 @@ mod gate_notices;
 mod guarantee_changes;
 pub(super) mod layouts;
 mod line_users;
+mod lone_rows;
 mod loss_comments;
 mod loss_report;
 mod moved_mode;
@@ -94,8 +96,10 @@ pub(super) mod review;
 mod shared_ids;
 pub(super) mod shortcut;
 mod split_files;
+mod succession;
 #[cfg(test)]
 mod tests;
+mod uncompared_files;
 mod value_changes;
 mod verdict;
 mod weaker_lines;

@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     analysis::{
-        report::{ClientChange, GateNotice, NotChecked, Report, Review},
+        report::{GateNotice, NotChecked, Report, Review, ValueChanges},
         suppress::{Suppressed, SuppressedBy},
     },
     base::{sort::sorted_unique, source::normalize_path, text::yes_no_unknown},
@@ -31,7 +31,7 @@ use crate::{
 pub(crate) struct Comparison {
     pub(crate) changed: Vec<ChangedClient>,
     pub(crate) notices: Vec<GateNotice>,
-    pub(crate) values: Vec<ClientChange>,
+    pub(crate) values: ValueChanges,
     /// The checks of the other parent of a merge, and then of the base. Empty if no input differs.
     pub(crate) bases: Vec<BasePass>,
 }

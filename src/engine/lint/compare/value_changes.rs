@@ -1,63 +1,159 @@
 //! Lists the effective values that differ between the paired clients. This fails nothing, and is only for a reviewer.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::{
+    cell::LazyCell,
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
+};
 
+use super::{
+    changed_lines::ChangedLines,
+    lone_rows::{LoneRow, LoneRows},
+    succession::{DEFAULT_ENVIRONMENT, Deployments, Succession, running_pairs},
+};
 use crate::{
     analysis::{
         report::{ChangeStatus, ClientChange},
-        rows::ListedClient,
+        rows::{ChangedValue, ListedClient, ShownValue},
     },
     base::{
         sort::{group_by_key, sorted_unique},
+        source::FileSpan,
         version::VersionSet,
     },
     input::client::EvidenceLevel,
 };
 
-/// Returns the changes of each client, with one entry for each group of environments in which they are equal.
-pub(super) fn find(
-    before: &[ListedClient],
-    now: &[ListedClient],
-    pairs: &[[&ListedClient; 2]],
-) -> Vec<ClientChange> {
-    let pairs = &with_merged_environments(before, pairs);
-    let mut earlier_rows = HashMap::<_, Vec<&ListedClient>>::new();
-    for [old, now] in pairs {
-        earlier_rows.entry(std::ptr::from_ref(*now)).or_default().push(old);
-    }
-    let mut changes: Vec<_> = pairs
-        .iter()
-        .filter_map(|[old, now]| compare(old, now, &earlier_rows[&std::ptr::from_ref(*now)]))
-        .collect();
+/// The changes of the clients, and the lines whose effect they show.
+#[derive(Default)]
+pub(super) struct ComparedClients<'a> {
+    pub(super) changes: Vec<ClientChange>,
+    /// The lines of each revision that belong to a compared value, or to a client that is listed as a whole.
+    lines: [Vec<&'a [FileSpan]>; 2],
+    /// Whether a chart or an overlay changes a client.
+    pub(super) has_rendered_change: bool,
+}
 
-    // A client that gains or loses an environment is still the same client.
-    let paired: [HashSet<String>; 2] = [0, 1].map(|side| pairs.iter().map(|pair| pair[side].id()).collect());
-    for row in
-        before.iter().filter(|row| is_listed(row) && !row.is_anticipated() && !paired[0].contains(&row.id()))
-    {
-        changes.extend(change_of(row, ChangeStatus::Removed, [row.releases, VersionSet::NONE]));
-    }
-    for row in now.iter().filter(|row| is_listed(row) && !paired[1].contains(&row.id())) {
-        changes.extend(change_of(row, ChangeStatus::Added, [VersionSet::NONE, row.releases]));
-    }
-    if changes.is_empty() {
-        return changes;
+impl<'a> ComparedClients<'a> {
+    /// Finds the changes of each client, with one entry for each group of environments in which they are equal.
+    pub(super) fn find(
+        before: &'a [ListedClient],
+        now: &'a [ListedClient],
+        pairs: &[[&'a ListedClient; 2]],
+        lines: &ChangedLines<'_>,
+    ) -> Self {
+        let mut compared = Self::default();
+        let pairs = &with_merged_environments(before, &running_pairs([before, now], pairs));
+        let continuing = compared.add_pairs(pairs, &Deployments::of(before, now));
+        compared.add_lone_rows([before, now], &continuing, lines);
+        if compared.changes.is_empty() {
+            return compared;
+        }
+
+        let mut environments = BTreeMap::<String, BTreeSet<&String>>::new();
+        for row in now.iter().filter(|row| is_listed(row)) {
+            environments.entry(row.id()).or_default().extend(&row.environments);
+        }
+
+        let by_client = group_by_key(compared.changes.drain(..).map(|change| (change.id.clone(), change)));
+        compared.changes =
+            by_client.into_iter().flat_map(|(_, changes)| merge_environments(changes)).collect();
+        for change in &mut compared.changes {
+            let all = environments.get(&change.id).into_iter().flatten();
+            change.all_environments = all.map(|name| (*name).clone()).collect();
+            for setting in &mut change.settings {
+                setting.is_only_in_doubt = is_only_in_doubt(setting, lines);
+            }
+        }
+        compared.changes.sort_by(|a, b| (&a.id, &a.environments).cmp(&(&b.id, &b.environments)));
+        compared
     }
 
-    let mut environments = BTreeMap::<String, BTreeSet<&String>>::new();
-    for row in now.iter().filter(|row| is_listed(row)) {
-        environments.entry(row.id()).or_default().extend(&row.environments);
+    /// Returns the lines of one revision whose effect is known. Side 0 is the base.
+    pub(super) fn lines(&self, side: usize) -> impl Iterator<Item = &FileSpan> {
+        let of_rows = self.lines[side].iter().copied().flatten();
+        let settings = self.changes.iter().flat_map(|change| &change.settings);
+        of_rows.chain(settings.filter_map(move |setting| setting.lines[side].as_ref()))
     }
 
-    let by_client = group_by_key(changes.into_iter().map(|change| (change.id.clone(), change)));
-    let mut merged: Vec<_> =
-        by_client.into_iter().flat_map(|(_, changes)| merge_environments(changes)).collect();
-    for change in &mut merged {
-        let all = environments.get(&change.id).into_iter().flatten();
-        change.all_environments = all.map(|name| (*name).clone()).collect();
+    /// Returns the pairs whose current row is no new client.
+    fn add_pairs(
+        &mut self,
+        pairs: &[[&'a ListedClient; 2]],
+        deployments: &Deployments<'a>,
+    ) -> Vec<[&'a ListedClient; 2]> {
+        let mut earlier_rows = HashMap::<_, Vec<&ListedClient>>::new();
+        for [old, now] in pairs {
+            earlier_rows.entry(std::ptr::from_ref(*now)).or_default().push(old);
+        }
+
+        let mut continuing = Vec::new();
+        for &[old, now] in pairs {
+            match deployments.succession(old, now) {
+                Succession::NewClient => continue,
+                _ if !is_listed(now) => {}
+                Succession::NewEnvironment => {
+                    self.add(1, now, Some(added(now, ChangeStatus::AddedEnvironment)))
+                }
+                Succession::Continues(_) if old.values.is_none() => {}
+                Succession::Continues(environments) => {
+                    let earlier = &earlier_rows[&std::ptr::from_ref(now)];
+                    let environments = compared_environments(old, environments, earlier);
+                    let change = compare(old, now).map(|change| ClientChange { environments, ..change });
+                    self.add_lines(0, old, change.as_ref());
+                    self.add(1, now, change);
+                }
+            }
+            continuing.push([old, now]);
+        }
+        continuing
     }
-    merged.sort_by(|a, b| (&a.id, &a.environments).cmp(&(&b.id, &b.environments)));
-    merged
+
+    fn add_lone_rows(
+        &mut self,
+        revisions: [&'a [ListedClient]; 2],
+        continuing: &[[&'a ListedClient; 2]],
+        lines: &ChangedLines<'_>,
+    ) {
+        for (side, rows) in revisions.into_iter().enumerate() {
+            let paired: HashSet<_> = continuing.iter().map(|pair| std::ptr::from_ref(pair[side])).collect();
+            let lone_rows = LazyCell::new(|| LoneRows::of(side, revisions[1 - side], continuing, is_listed));
+            let is_alone = |row: &&ListedClient| !paired.contains(&std::ptr::from_ref(*row));
+
+            for row in rows.iter().filter(|row| is_listed(row) && !row.is_anticipated()).filter(is_alone) {
+                let change = match (side, lone_rows.classify(row, lines)) {
+                    (_, None) => continue,
+                    (0, Some(LoneRow::Client)) => removed(row, ChangeStatus::Removed),
+                    (0, Some(LoneRow::Environment)) => removed(row, ChangeStatus::RemovedEnvironment),
+                    (_, Some(LoneRow::Client)) => added(row, ChangeStatus::Added),
+                    (_, Some(LoneRow::Environment)) => added(row, ChangeStatus::AddedEnvironment),
+                };
+                self.add(side, row, Some(change));
+            }
+        }
+    }
+
+    fn add(&mut self, side: usize, row: &'a ListedClient, change: Option<ClientChange>) {
+        self.add_lines(side, row, change.as_ref());
+        self.has_rendered_change |= change.is_some() && row.identity.rendered.is_some();
+        self.changes.extend(change);
+    }
+
+    fn add_lines(&mut self, side: usize, row: &'a ListedClient, change: Option<&ClientChange>) {
+        let Some(values) = &row.values else { return };
+        self.lines[side].push(values.known_lines());
+        if change.is_some_and(|change| {
+            change.status != ChangeStatus::Changed || change.fails_to_start != [false; 2]
+        }) {
+            self.lines[side].push(values.unknown_lines());
+        }
+    }
+}
+
+fn is_only_in_doubt(setting: &ChangedValue, lines: &ChangedLines<'_>) -> bool {
+    let [old, new] = &setting.lines;
+    setting.values.contains(&ShownValue::Unknown)
+        && !old.as_ref().is_some_and(|at| lines.is_gone(at))
+        && !new.as_ref().is_some_and(|at| lines.is_new(at))
 }
 
 /// Adds a pair for each old row that has none, if its environments are now part of another row of its client. That
@@ -73,12 +169,12 @@ fn with_merged_environments<'a>(
         let takes_place = |[old, now]: &&[&ListedClient; 2]| {
             old.identity.service == row.identity.service
                 && old.id() == id
-                && (now.environments == ["default"]
+                && (now.environments == [DEFAULT_ENVIRONMENT]
                     || row.environments.iter().any(|name| now.environments.contains(name)))
         };
         // The row for `default` only stands in if no other has the environment.
         let successor =
-            pairs.iter().filter(takes_place).min_by_key(|[_, now]| now.environments == ["default"]);
+            pairs.iter().filter(takes_place).min_by_key(|[_, now]| now.environments == [DEFAULT_ENVIRONMENT]);
         all.extend(successor.map(|[_, now]| [row, *now]));
     }
     all
@@ -88,43 +184,96 @@ fn is_listed(row: &ListedClient) -> bool {
     row.values.is_some() && !row.is_redundant && row.evidence != EvidenceLevel::Test
 }
 
-fn change_of(row: &ListedClient, status: ChangeStatus, releases: [VersionSet; 2]) -> Option<ClientChange> {
-    Some(ClientChange {
+/// Returns the entry of a client that has the same release on both sides, and no changed value.
+fn entry_of(row: &ListedClient, status: ChangeStatus) -> ClientChange {
+    ClientChange {
         service: row.identity.service.clone(),
+        label: label_of(row).into(),
         id: row.id(),
-        role: row.role?,
+        call: row.call.is_some().then(|| row.location()),
+        is_inferred: matches!(row.evidence, EvidenceLevel::Inferred(_)),
+        role: row.role,
         environments: row.environments.clone(),
         all_environments: Vec::new(),
         status,
-        releases,
+        releases: [row.releases; 2],
+        is_release_assumed: [row.is_release_assumed; 2],
+        guarantees: Vec::new(),
+        fails_to_start: [false; 2],
         settings: Vec::new(),
+    }
+}
+
+/// Returns the name of a row's service, or its path if that name is only a directory that most projects have.
+fn label_of(row: &ListedClient) -> &str {
+    const DIRECTORIES: [&str; 7] = [".", "conf", "config", "java", "main", "resources", "src"];
+    let service = &*row.identity.service;
+    if DIRECTORIES.contains(&service) { &row.path } else { service }
+}
+
+fn added(row: &ListedClient, status: ChangeStatus) -> ClientChange {
+    ClientChange {
+        releases: [VersionSet::NONE, row.releases],
+        is_release_assumed: [false, row.is_release_assumed],
+        guarantees: guarantees_of(row),
+        fails_to_start: [false, row.never_starts()],
+        ..entry_of(row, status)
+    }
+}
+
+fn removed(row: &ListedClient, status: ChangeStatus) -> ClientChange {
+    ClientChange {
+        releases: [row.releases, VersionSet::NONE],
+        is_release_assumed: [row.is_release_assumed, false],
+        ..entry_of(row, status)
+    }
+}
+
+fn guarantees_of(row: &ListedClient) -> Vec<&'static str> {
+    let guarantees = row.guarantees.iter().map(|cell| cell.guarantee);
+    guarantees
+        .filter(|guarantee| row.has_guarantee_as_written(*guarantee) == Some(true))
+        .map(|guarantee| guarantee.name())
+        .collect()
+}
+
+/// Compares two rows with values.
+fn compare(old: &ListedClient, now: &ListedClient) -> Option<ClientChange> {
+    let change = ClientChange {
+        releases: [old.releases, now.releases],
+        is_release_assumed: [old.is_release_assumed, now.is_release_assumed],
+        settings: old.changed_values(now)?,
+        ..entry_of(now, ChangeStatus::Changed)
+    };
+    // A client that was committed as it is probably ran, on another release than the assumed one.
+    let failed = old.never_starts() && !old.is_release_assumed;
+    let fails = now.never_starts() && (failed || !old.never_starts());
+    if change.settings.is_empty() && !change.has_other_release() && failed == fails {
+        return None;
+    }
+    if !failed && !fails {
+        return Some(change);
+    }
+
+    // A client that does not start has no values. But a file that never starts is often a template, whose lines matter.
+    let is_listed = |setting: &ChangedValue| failed && fails && setting.lines.iter().any(Option::is_some);
+    Some(ClientChange {
+        settings: change.settings.iter().filter(|setting| is_listed(setting)).cloned().collect(),
+        guarantees: guarantees_of(now),
+        fails_to_start: [failed, fails],
+        ..change
     })
 }
 
-/// Compares a pair. `earlier_rows` are all rows whose place `now` takes.
-fn compare(old: &ListedClient, now: &ListedClient, earlier_rows: &[&ListedClient]) -> Option<ClientChange> {
-    if !is_listed(now) {
-        return None;
-    }
-
-    let settings = old.values.as_ref()?.changes_in(now.values.as_ref()?);
-    if settings.is_empty() && old.releases == now.releases {
-        return None;
-    }
-
-    let change = change_of(now, ChangeStatus::Changed, [old.releases, now.releases])?;
-    Some(ClientChange { settings, environments: compared_environments(old, now, earlier_rows), ..change })
-}
-
-/// Returns the environments in which `now` takes the place of `old`.
+/// Returns those of a current row's `environments` in which it takes the place of `old`. `earlier_rows` are all rows whose
+/// place it takes.
 fn compared_environments(
     old: &ListedClient,
-    now: &ListedClient,
+    mut environments: Vec<String>,
     earlier_rows: &[&ListedClient],
 ) -> Vec<String> {
-    let mut environments = now.environments.clone();
     // A client is listed under `default` once it has no file for any environment, but no deployment moved there.
-    environments.retain(|name| name != "default" || old.environments.contains(name));
+    environments.retain(|name| name != DEFAULT_ENVIRONMENT || old.environments.contains(name));
     for other in earlier_rows.iter().filter(|other| !std::ptr::eq(**other, old)) {
         environments.retain(|name| old.environments.contains(name) || !other.environments.contains(name));
     }
@@ -138,7 +287,8 @@ fn merge_environments(changes: Vec<ClientChange>) -> Vec<ClientChange> {
     let has_same_effect = |a: &ClientChange, b: &ClientChange| {
         let mut settings = a.settings.iter().zip(&b.settings);
         (a.status, a.releases, a.settings.len()) == (b.status, b.releases, b.settings.len())
-            && settings.all(|(a, b)| (a.key, &a.from, &a.to) == (b.key, &b.from, &b.to))
+            && (a.fails_to_start, &a.guarantees) == (b.fails_to_start, &b.guarantees)
+            && settings.all(|(a, b)| (&a.name, &a.values) == (&b.name, &b.values))
     };
 
     let mut merged: Vec<ClientChange> = Vec::new();

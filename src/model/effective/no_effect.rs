@@ -1,9 +1,7 @@
 //! Recognises changed values that have no effect on a particular client.
 
-use crate::{
-    kafka::{KeyId, Value, key},
-    model::effective::{Effective, GroupProtocol, Setting, ValueOrigin},
-};
+use super::{Effective, GroupProtocol, ValueOrigin};
+use crate::kafka::{KeyId, Value, key};
 
 /// The explanation of why a changed value has no effect on a client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,18 +16,48 @@ pub struct NoEffect {
 const GROUP_MEMBER_KEYS: [KeyId; 3] =
     [key::SESSION_TIMEOUT_MS, key::HEARTBEAT_INTERVAL_MS, key::PARTITION_ASSIGNMENT_STRATEGY];
 
-/// Returns the reason why a changed setting has no effect on this client, if there is one.
-pub(super) fn no_effect_reason(
-    from: &Effective<'_>,
-    to: &Effective<'_>,
-    [before, after]: [&Setting<'_>; 2],
+/// The features that a client uses, as far as they decide whether its other values matter.
+#[derive(Clone, Copy, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
+pub(crate) struct UsedFeatures {
+    omits_jmx_reporter: bool,
+    is_assigned: bool,
+    has_consumer_protocol: bool,
+    code_may_set_group_id: bool,
+    uses_rebootstrap: bool,
+    /// The reason why the keys of each of [`SECURITY_FEATURES`] have no effect.
+    unused_security: [Option<NoEffect>; 2],
+}
+
+/// The prefix of a feature's keys, its part of the protocol's name, and the reason if the client lacks it.
+const SECURITY_FEATURES: [(&str, &str, &str); 2] =
+    [("ssl.", "SSL", "the client does not use TLS"), ("sasl.", "SASL", "the client does not use SASL")];
+
+impl UsedFeatures {
+    pub(crate) fn of(effective: &Effective<'_>) -> Self {
+        Self {
+            omits_jmx_reporter: effective.value(key::AUTO_INCLUDE_JMX_REPORTER)
+                == Some(&Value::Boolean(false)),
+            is_assigned: effective.is_assigned,
+            has_consumer_protocol: effective.guarantees.group_protocol == Some(GroupProtocol::Consumer),
+            code_may_set_group_id: code_may_set_group_id(effective),
+            uses_rebootstrap: uses_rebootstrap(effective),
+            unused_security: SECURITY_FEATURES.map(|feature| unused_protocol_reason(feature, effective)),
+        }
+    }
+}
+
+/// Returns the reason why a changed value has no effect on a client, if there is one.
+pub(crate) fn no_effect_reason(
+    key: KeyId,
+    [from, to]: [&UsedFeatures; 2],
+    [before, after]: [&Value<'_>; 2],
+    origins: [ValueOrigin; 2],
 ) -> Option<NoEffect> {
-    let key = after.definition.key;
     let certain = |because| Some(NoEffect { because, is_sure: true });
     let conditional = |because| Some(NoEffect { because, is_sure: false });
 
-    let no_jmx_before = from.value(key::AUTO_INCLUDE_JMX_REPORTER) == Some(&Value::Boolean(false));
-    if are_equivalent(key, &before.value, &after.value) && !(key == key::METRIC_REPORTERS && no_jmx_before) {
+    if are_equivalent(key, before, after) && !(key == key::METRIC_REPORTERS && from.omits_jmx_reporter) {
         return certain("the two values are equivalent");
     }
 
@@ -37,21 +65,18 @@ pub(super) fn no_effect_reason(
     if to.is_assigned && (is_member_key || key == key::MAX_POLL_INTERVAL_MS) {
         return certain("the client assigns its own partitions and joins no group");
     }
-    if is_member_key && to.guarantees.group_protocol == Some(GroupProtocol::Consumer) {
+    if is_member_key && to.has_consumer_protocol {
         return certain("with group.protocol=consumer the broker controls it");
     }
 
-    let both_from = |origin| [before, after].iter().all(|setting| setting.origin == origin);
-    let is_computed = both_from(ValueOrigin::Override);
-    let is_default = both_from(ValueOrigin::Default);
+    let is_computed = origins == [ValueOrigin::Override; 2];
+    let is_default = origins == [ValueOrigin::Default; 2];
     match key {
-        key::GROUP_ID | key::CLIENT_ID if code_may_set_group_id(to) => {
+        key::GROUP_ID | key::CLIENT_ID if to.code_may_set_group_id => {
             conditional("it depends on whether code sets group.id")
         }
         key::DELIVERY_TIMEOUT_MS if is_computed => certain("it follows linger.ms"),
-        key::METADATA_RECOVERY_REBOOTSTRAP_TRIGGER_MS
-            if !(uses_rebootstrap(from) && uses_rebootstrap(to)) =>
-        {
+        key::METADATA_RECOVERY_REBOOTSTRAP_TRIGGER_MS if !(from.uses_rebootstrap && to.uses_rebootstrap) => {
             certain("it depends on metadata.recovery.strategy")
         }
         // Each member votes for the first assignor in its list that all members support.
@@ -60,25 +85,29 @@ pub(super) fn no_effect_reason(
         }
         key::ENABLE_METRICS_PUSH => conditional("metrics are sent only if the broker requests them"),
         key::METADATA_CLUSTER_CHECK_ENABLE => conditional("only brokers since 4.4.0 use it"),
-        _ => unused_protocol_reason(key, to),
+        _ => {
+            to.unused_security
+                [SECURITY_FEATURES.iter().position(|(prefix, ..)| key.name().starts_with(prefix))?]
+        }
     }
 }
 
-/// Returns a no-effect reason if `key` is a TLS or SASL setting and the client does not use that protocol.
-fn unused_protocol_reason(key: KeyId, to: &Effective<'_>) -> Option<NoEffect> {
-    let protocol = to.value(key::SECURITY_PROTOCOL).and_then(Value::as_text)?.to_ascii_uppercase();
+/// Returns a no-effect reason if the client does not use one of [`SECURITY_FEATURES`].
+fn unused_protocol_reason(
+    (prefix, part, because): (&str, &str, &'static str),
+    client: &Effective<'_>,
+) -> Option<NoEffect> {
+    let protocol = client.value(key::SECURITY_PROTOCOL).and_then(Value::as_text)?.to_ascii_uppercase();
+    if protocol.contains(part) {
+        return None;
+    }
+
     // If a protocol's settings are present without security.protocol, the application sets that in code.
-    let is_protocol_known = to.is_complete || to.is_set(key::SECURITY_PROTOCOL);
-    let has_keys_under = |prefix: &str| {
-        let mut explicit = to.settings.iter().filter(|setting| setting.entry().is_some());
-        explicit.any(|setting| setting.definition.key.name().starts_with(prefix))
-    };
-    let features =
-        [("ssl.", "SSL", "the client does not use TLS"), ("sasl.", "SASL", "the client does not use SASL")];
-    let (prefix, _, because) = features
-        .into_iter()
-        .find(|(prefix, part, _)| key.name().starts_with(prefix) && !protocol.contains(part))?;
-    (is_protocol_known || !has_keys_under(prefix)).then_some(NoEffect { because, is_sure: is_protocol_known })
+    let is_protocol_known = client.is_complete || client.is_set(key::SECURITY_PROTOCOL);
+    let mut explicit = client.settings.iter().filter(|setting| setting.entry().is_some());
+    let is_unused =
+        is_protocol_known || !explicit.any(|setting| setting.definition.key.name().starts_with(prefix));
+    is_unused.then_some(NoEffect { because, is_sure: is_protocol_known })
 }
 
 /// Whether a consumer's `group.id` is not set in the file but could be set in code.
@@ -93,15 +122,15 @@ fn uses_rebootstrap(effective: &Effective<'_>) -> bool {
 }
 
 /// Whether two list settings have the same first item.
-fn have_same_first_item(before: &Setting<'_>, after: &Setting<'_>) -> bool {
-    let lists = before.value.as_list().zip(after.value.as_list());
+fn have_same_first_item(before: &Value<'_>, after: &Value<'_>) -> bool {
+    let lists = before.as_list().zip(after.as_list());
     lists
         .and_then(|(before, after)| before.first().zip(after.first()))
         .is_some_and(|(before, after)| before == after)
 }
 
 /// Whether two values of `key` result in the same client behaviour.
-pub(super) fn are_equivalent(key: KeyId, from: &Value<'_>, to: &Value<'_>) -> bool {
+pub(crate) fn are_equivalent(key: KeyId, from: &Value<'_>, to: &Value<'_>) -> bool {
     const JMX: &str = "org.apache.kafka.common.metrics.JmxReporter";
     let is_none = |value: &Value<'_>| match value {
         Value::Null => true,
