@@ -93,6 +93,6 @@ fn describe_uncompared(files: &[UncomparedFile], is_verbose: bool) -> String {
         Some(line) => format!("{}:{line}", file.path),
         None => file.path.clone(),
     };
-    let names: Vec<_> = named.iter().map(name).collect();
-    format!("{}: {}{}", introduce_uncompared(files), names.join(", "), and_more(files.len() - named.len()))
+    let places: Vec<_> = named.iter().map(name).collect();
+    format!("{}: {}{}", introduce_uncompared(files), places.join(", "), and_more(files.len() - named.len()))
 }
