@@ -10,7 +10,7 @@ pub(crate) use self::difference::{ChangedValue, ShownValue};
 use self::value::{RowValue, State};
 use crate::{
     base::source::FileSpan,
-    input::client::{Client, ClientEntry},
+    input::client::{Client, ClientEntry, LayeredClient},
     kafka::KeyId,
     model::{
         effective::{Setting, StartupVerdict, UsedFeatures},
@@ -44,7 +44,7 @@ fn lines_of(client: &Client, shown: &[ClientEntry<'_>]) -> Vec<FileSpan> {
     let winners = client.entries().filter(|entry| keys.contains(entry.key) && entry.has_text());
     let mut lines: Vec<_> = winners.map(|entry| entry.location()).collect();
 
-    let layers = client.layered().into_iter().flat_map(|layered| layered.settings());
+    let layers = client.layered().into_iter().flat_map(LayeredClient::settings);
     for at in layers.filter(|setting| keys.contains(&*setting.key)).filter_map(|setting| setting.location()) {
         lines.push(at.source().at(at.entry().span()));
         lines.extend(at.via.clone());

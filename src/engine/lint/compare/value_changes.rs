@@ -21,6 +21,7 @@ use crate::{
         version::VersionSet,
     },
     input::client::EvidenceLevel,
+    kafka::DeliveryGuarantee,
 };
 
 /// The changes of the clients, and the lines whose effect they show.
@@ -92,7 +93,7 @@ impl<'a> ComparedClients<'a> {
                 Succession::NewClient => continue,
                 _ if !is_listed(now) => {}
                 Succession::NewEnvironment => {
-                    self.add(1, now, Some(added(now, ChangeStatus::AddedEnvironment)))
+                    self.add(1, now, Some(added(now, ChangeStatus::AddedEnvironment)));
                 }
                 Succession::Continues(_) if old.values.is_none() => {}
                 Succession::Continues(environments) => {
@@ -233,7 +234,7 @@ fn guarantees_of(row: &ListedClient) -> Vec<&'static str> {
     let guarantees = row.guarantees.iter().map(|cell| cell.guarantee);
     guarantees
         .filter(|guarantee| row.has_guarantee_as_written(*guarantee) == Some(true))
-        .map(|guarantee| guarantee.name())
+        .map(DeliveryGuarantee::name)
         .collect()
 }
 
