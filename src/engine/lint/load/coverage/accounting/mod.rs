@@ -265,7 +265,8 @@ impl<'a> Accounting<'a> {
     ) -> Option<Standing> {
         let file = searched.file;
         let source = searched.file.parsed.source();
-        if self.is_used(line, searched) || self.fills_used_placeholder(line, searched) {
+        if self.is_used(with_list_items(line, file), searched) || self.fills_used_placeholder(line, searched)
+        {
             return Some(Read);
         }
         if spelling == Spelling::Other && file.has_clients() && is_source_code(source.file_name()) {
@@ -586,4 +587,15 @@ fn is_bound_by_module(path: &Path, line: usize, files: &Files) -> bool {
     linked_variables(path, line, path.parent().unwrap_or(path), files)
         .iter()
         .any(|(name, _)| name.starts_with("SPRING_KAFKA_"))
+}
+
+/// Extends the line of a key to the items of its list in YAML. A client's setting is located at those.
+fn with_list_items(line: Span, file: &LoadedFile) -> Span {
+    if !file.parsed.source().text(line).split('#').next().is_some_and(|text| text.trim_end().ends_with(':')) {
+        return line;
+    }
+    let following = file.parsed.document().entries().skip_while(|entry| entry.value_span.start < line.end);
+    following
+        .take_while(|entry| entry.key_span.is_empty())
+        .fold(line, |span, item| span.cover(item.value_span))
 }
