@@ -29,6 +29,8 @@ struct Statement {
 pub(crate) enum Qualifier {
     /// Any text, which is printed in parentheses.
     Remark(String),
+    /// A remark of the team's policy. It comes last, also in a merged message.
+    Policy(String),
     Profile(String),
     /// The rendered environments that have the finding.
     Environments(Vec<String>),
@@ -93,6 +95,18 @@ impl Message {
         self.qualify(Qualifier::Remark(text));
     }
 
+    /// Replaces the remarks of the team's policy.
+    pub(crate) fn set_policy_remarks<'a>(&mut self, remarks: impl IntoIterator<Item = &'a str>) {
+        self.qualifiers.retain(|qualifier| !matches!(qualifier, Qualifier::Policy(_)));
+        self.qualifiers.extend(remarks.into_iter().map(|remark| Qualifier::Policy(remark.into())));
+    }
+
+    pub(crate) fn without_policy_remarks(&self) -> Self {
+        let mut message = self.clone();
+        message.set_policy_remarks([]);
+        message
+    }
+
     pub(crate) fn retain_qualifiers(&mut self, is_kept: impl FnMut(&Qualifier) -> bool) {
         self.qualifiers.retain(is_kept);
     }
@@ -139,7 +153,9 @@ impl Message {
     fn qualified(&self, mut text: String) -> String {
         for qualifier in &self.qualifiers {
             let (words, continues_sentence) = match qualifier {
-                Qualifier::Remark(words) | Qualifier::Scope(words) => (words.clone(), false),
+                Qualifier::Remark(words) | Qualifier::Policy(words) | Qualifier::Scope(words) => {
+                    (words.clone(), false)
+                }
                 Qualifier::Profile(name) => (format!("under profile {}", name.escape_debug()), true),
                 Qualifier::Environments(names) => (format!("in {}", describe_environments(names)), true),
             };

@@ -5,6 +5,7 @@ mod clients;
 mod file_map;
 mod grade;
 mod message;
+mod policy_facts;
 mod reach;
 mod shortfall;
 mod step;
@@ -16,6 +17,7 @@ pub(crate) use self::{
     advice::{Advice, Clause, Removal},
     clients::{ClientId, ClientKey},
     message::Qualifier,
+    policy_facts::PolicyFacts,
     reach::AffectedClients,
     shortfall::{OverridePlace, Shortfall, UnmetRequirement},
     step::RemainingStep,

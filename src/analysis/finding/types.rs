@@ -7,6 +7,7 @@ use super::{
     clients::{ClientId, ClientKey, FileId},
     grade::{Outcome, Severity},
     message::Message,
+    policy_facts::PolicyFacts,
     reach::AffectedClients,
     shortfall::Shortfall,
     step::RemainingStep,
@@ -75,6 +76,7 @@ pub struct Finding {
     pub(crate) shortfall: Option<Box<Shortfall>>,
     /// Whether it keeps a requirement from being proved, and so fails the run as the findings of requirements do.
     pub(crate) withholds_proof: bool,
+    pub(crate) policy: PolicyFacts,
     /// The client in which it was found.
     pub(crate) client: ClientId,
 
@@ -130,6 +132,7 @@ impl Finding {
             lacks_first_key: false,
             shortfall: None,
             withholds_proof: false,
+            policy: PolicyFacts::default(),
             client: ClientId { file, part: 0 },
             also_in: Vec::new(),
             is_affected: true,

@@ -27,6 +27,14 @@ impl Report {
         );
     }
 
+    /// Adds the remarks of the team's policy to the messages. Call this last, because the earlier steps identify and reword
+    /// findings by their messages.
+    pub(crate) fn add_policy_remarks(&mut self) {
+        for finding in &mut self.findings {
+            finding.message.set_policy_remarks(finding.policy.remarks());
+        }
+    }
+
     /// Returns the edits that add comments to suppress `findings` in a file.
     pub(crate) fn suppression_edits(&self, file: FileId, findings: &[Finding], reason: &str) -> Vec<Edit> {
         if !self.file(file).allows_comments {

@@ -1,5 +1,6 @@
 //! Parses suppression directives from comments.
 
+use super::terms::Terms;
 use crate::{
     base::{
         rule_id,
@@ -15,8 +16,8 @@ pub(super) struct Directive {
     pub(super) scope: DirectiveScope,
     /// The listed rule ids with their spans. The ids have not been validated.
     pub(super) rules: Vec<(Span, String)>,
-    /// The explanation after the rule list, if any.
-    pub(super) reason: Option<String>,
+    /// The date and the explanation after the rule list.
+    pub(super) terms: Terms,
     /// The comment, from its `#` to the end of the line.
     pub(super) span: Span,
 }
@@ -38,7 +39,7 @@ pub(super) enum DirectiveScope {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct MalformedDirective {
     pub(super) error: DirectiveError,
-    /// The word after `ackward:`.
+    /// The word after `ackward:`, or the invalid date.
     pub(super) word: String,
     /// The span of the whole comment.
     pub(super) span: Span,
@@ -55,6 +56,8 @@ pub(super) enum DirectiveError {
     NoRule,
     /// The rule list has no closing bracket.
     UnclosedList,
+    /// No date follows `until=`.
+    InvalidDate,
 }
 
 /// The rules that report an unread client or an unchecked part.
@@ -104,7 +107,7 @@ pub(crate) fn all_comments(document: &Document) -> Vec<Span> {
 pub(crate) fn placeholder_comments(document: &Document) -> Vec<Span> {
     let directives = parse_directives(document).into_iter().flatten();
     directives
-        .filter(|directive| directive.reason.as_deref() == Some(super::REASON_PLACEHOLDER))
+        .filter(|directive| directive.terms.reason.as_deref() == Some(super::REASON_PLACEHOLDER))
         .map(|directive| directive.span)
         .collect()
 }
@@ -182,9 +185,14 @@ fn parse_directive(
         .or_else(line_scope)
         .unwrap_or(DirectiveScope::Dangling);
 
-    let reason = reason.trim_matches(|c: char| c.is_whitespace() || matches!(c, ':' | '-' | '–' | '—'));
-    let reason = (!reason.is_empty()).then(|| reason.to_owned());
-    Some(Ok(Directive { scope, rules, reason, span: comment.span }))
+    Some(match Terms::parse(reason) {
+        Ok(terms) => Ok(Directive { scope, rules, terms, span: comment.span }),
+        Err(word) => Err(MalformedDirective {
+            error: DirectiveError::InvalidDate,
+            word: word.into(),
+            span: comment.span,
+        }),
+    })
 }
 
 /// Splits an item of a rule list, such as `requirement-not-met:idempotent`, into its rule id and its demand.
@@ -249,7 +257,7 @@ mod tests {
 
     fn parse_valid(text: &str) -> (DirectiveScope, Vec<String>, Option<String>) {
         let directive = single_directive(text.as_bytes()).unwrap().unwrap();
-        (directive.scope, directive.rules.into_iter().map(|(_, name)| name).collect(), directive.reason)
+        (directive.scope, directive.rules.into_iter().map(|(_, name)| name).collect(), directive.terms.reason)
     }
 
     #[test]

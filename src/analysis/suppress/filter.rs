@@ -1,7 +1,7 @@
 //! Filters findings through suppression directives, and reports invalid or unused directives.
 
 use super::{
-    Suppressed, SuppressedBy,
+    Suppressed, SuppressedBy, Terms,
     comment::{
         Directive, DirectiveError, DirectiveScope, MalformedDirective, is_suppression_rule, parse_directives,
         split_demand,
@@ -91,18 +91,24 @@ fn split(findings: Vec<Finding>, mut index: DirectiveIndex<'_>) -> (Vec<Finding>
     let mut reported = Vec::new();
     let mut suppressed = Vec::new();
     for finding in findings {
-        match index.match_finding(&finding) {
-            Some(directive) => {
-                suppressed.push(Suppressed {
-                    finding,
-                    by: SuppressedBy::Comment,
-                    reason: directive.reason.clone(),
-                });
-            }
-            None => reported.push(finding),
-        }
+        sort_finding(finding, &mut index, &mut reported, &mut suppressed);
     }
     (reported, suppressed)
+}
+
+/// Adds a finding to `suppressed` if a directive covers it, or else to `reported`.
+fn sort_finding(
+    mut finding: Finding,
+    index: &mut DirectiveIndex<'_>,
+    reported: &mut Vec<Finding>,
+    suppressed: &mut Vec<Suppressed>,
+) {
+    let terms = index.match_finding(&finding).map(|directive| directive.terms.clone());
+    finding.policy.ended_exception = terms.as_ref().and_then(Terms::describe_end);
+    match terms.filter(|_| finding.policy.ended_exception.is_none()) {
+        Some(terms) => suppressed.push(Suppressed::on_terms(finding, SuppressedBy::Comment, terms)),
+        None => reported.push(finding),
+    }
 }
 
 struct SuppressionFilter<'a> {
@@ -115,10 +121,7 @@ struct SuppressionFilter<'a> {
 
 impl SuppressionFilter<'_> {
     fn add_finding(&mut self, finding: Finding) {
-        match self.index.match_finding(&finding).map(|directive| directive.reason.clone()) {
-            Some(reason) => self.suppressed.push(Suppressed { finding, by: SuppressedBy::Comment, reason }),
-            None => self.reported.push(finding),
-        }
+        sort_finding(finding, &mut self.index, &mut self.reported, &mut self.suppressed);
     }
 
     /// Reports each rule in a directive that could have fired but had no finding to suppress. Only rules
@@ -197,7 +200,7 @@ fn validate_directive(check: &CommentCheck<'_>, directive: &Directive) -> Vec<Fi
         findings.extend(check.report(SuppressionRule::UnknownRule, *span, &details));
     }
 
-    if directive.reason.is_none() {
+    if directive.terms.reason.is_none() {
         let names: Vec<&str> = directive.rules.iter().map(|(_, name)| name.as_str()).collect();
         let details = Details { arguments: vec![(Argument::Rule, names.join(", "))], ..Details::default() };
         findings.extend(check.report(SuppressionRule::WithoutReason, directive.span, &details));
@@ -212,6 +215,7 @@ fn report_malformed(check: &CommentCheck<'_>, malformed: &MalformedDirective) ->
         DirectiveError::UnknownVerb => Variant::OtherWord,
         DirectiveError::NoRule => Variant::NoRule,
         DirectiveError::UnclosedList => Variant::NotClosed,
+        DirectiveError::InvalidDate => Variant::Date,
     };
     let arguments = vec![(Argument::Word, malformed.word.clone())];
     let details = Details { variant: Some(variant), arguments, ..Details::default() };

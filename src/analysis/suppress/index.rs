@@ -22,7 +22,7 @@ use crate::{
 pub(super) struct DirectiveIndex<'a> {
     document: &'a Document,
     file: FileId,
-    /// The directives in source order.
+    /// The directives in source order, with those that have ended last.
     pub(super) directives: Vec<Directive>,
     by_rule: HashMap<SuppressionKey, SuppressionState>,
 }
@@ -40,7 +40,8 @@ struct SuppressionState {
 }
 
 impl<'a> DirectiveIndex<'a> {
-    pub(super) fn new(document: &'a Document, file: FileId, directives: Vec<Directive>) -> Self {
+    pub(super) fn new(document: &'a Document, file: FileId, mut directives: Vec<Directive>) -> Self {
+        directives.sort_by_cached_key(|directive| directive.terms.has_ended());
         let mut index = Self { document, file, directives, by_rule: HashMap::new() };
         for (first, directive) in index.directives.iter().enumerate() {
             let keys = directive.rules.iter().filter_map(|(_, name)| index.key_for(directive.scope, name));
@@ -52,15 +53,25 @@ impl<'a> DirectiveIndex<'a> {
         index
     }
 
-    /// Returns the first directive that suppresses a finding at its primary or a related location, and marks
-    /// all matches as used. A finding about several demands is suppressed only if each of them is.
+    /// Returns the first directive for a finding at its primary or a related location, and marks all matches as used. A
+    /// finding about several demands needs one for each. The result has ended only if no other suppresses the finding.
     pub(super) fn match_finding(&mut self, finding: &Finding) -> Option<&Directive> {
-        let first = self.match_demand(finding, None).or_else(|| {
-            let demands = finding.demands().iter().copied();
-            // The minimum is `None` if any demand has no directive.
-            demands.map(|demand| self.match_demand(finding, demand_named(demand))).min().flatten()
+        let for_all = self.match_demand(finding, None);
+        if let Some(first) = for_all.filter(|index| !self.has_ended(*index)) {
+            return Some(&self.directives[first]);
+        }
+
+        let demands = finding.demands().iter().copied();
+        let each: Vec<_> = demands.map(|demand| self.match_demand(finding, demand_named(demand))).collect();
+        // The minimum is `None` if any demand has no directive.
+        let for_each = each.iter().copied().min().flatten().map(|first| {
+            each.iter().flatten().copied().find(|index| self.has_ended(*index)).unwrap_or(first)
         });
-        first.map(|first| &self.directives[first])
+        for_each.or(for_all).map(|first| &self.directives[first])
+    }
+
+    fn has_ended(&self, directive: usize) -> bool {
+        self.directives[directive].terms.has_ended()
     }
 
     /// Returns the index of the first directive that names the finding's rule with exactly this demand.

@@ -6,7 +6,7 @@ use clap::Args;
 use crate::{
     analysis::finding::Finding,
     analysis::fix::FixLevel,
-    analysis::suppress::REASON_PLACEHOLDER,
+    analysis::suppress::{REASON_PLACEHOLDER, Terms},
     cli::{CliError, Terminal},
     engine::lint::{FixOptions, FixedFile, Notices, Run},
     render::{check::write_patch, pluralize},
@@ -35,10 +35,17 @@ pub struct FixArgs {
 }
 
 fn parse_reason(text: &str) -> Result<String, &'static str> {
-    match text.trim() {
-        "" => Err("give the reason why the findings are acceptable"),
-        REASON_PLACEHOLDER => Err("replace it with the reason why the findings are acceptable"),
-        _ => Ok(text.into()),
+    parse_terms(text).map(|_| text.into())
+}
+
+/// Parses the reason for a new exception.
+pub(super) fn parse_terms(text: &str) -> Result<Terms, &'static str> {
+    let terms = Terms::parse(text).or(Err("`until=` needs a date such as 2027-03-31"))?;
+    match terms.reason.as_deref() {
+        None => Err("give the reason why the findings are acceptable"),
+        Some(REASON_PLACEHOLDER) => Err("replace it with the reason why the findings are acceptable"),
+        Some(_) if terms.has_ended() => Err("that day has passed"),
+        Some(_) => Ok(terms),
     }
 }
 

@@ -131,6 +131,7 @@ impl Check {
         let Pass { mut run, clients, assumed, .. } = pass;
         super::pass::assumed_order::ask_once(&mut run, &assumed, &request.lookup);
         super::pass::other_builds::mention_other_builds(&mut run, &request.lookup);
+        run.report.add_policy_remarks();
         if !self.mending.writes() {
             run.piped = None;
         }

@@ -11,13 +11,14 @@ pub(super) fn count_suppressed(report: &Report) -> usize {
     super::merge::count_merged(report, &by_comment.map(|suppressed| &suppressed.finding).collect::<Vec<_>>())
 }
 
-/// Returns the reason for an exception, with secrets hidden.
+/// Returns the reason for an exception and its last day, with secrets hidden.
 pub(crate) fn describe_reason(exception: &Suppressed, secrets: &mut SecretsCache<'_>) -> String {
-    match (&exception.reason, exception.by) {
+    let reason = match (&exception.reason, exception.by) {
         (Some(reason), _) => secrets.file(exception.finding.file).clean(reason).into_owned(),
         (None, SuppressedBy::Baseline) => "in the baseline".into(),
         (None, SuppressedBy::Comment) => "none".into(),
-    }
+    };
+    reason + &exception.until.map_or_default(|day| format!("; until {day}"))
 }
 
 /// Returns one line for each exception, with its reason.

@@ -58,8 +58,8 @@ pub struct CheckJson<
 #[derive(Serialize, JsonSchema, Debug)]
 #[schemars(rename = "Notice")]
 struct NoticeJson {
-    /// `gate-weakened`, `guarantee-in-doubt`, `guarantee-lost`, `id-changed`, `offset-reset`, `outside-source`,
-    /// `requirement-ignored` or `weaker-line`.
+    /// `exception-ended`, `gate-weakened`, `guarantee-in-doubt`, `guarantee-lost`, `id-changed`, `offset-reset`,
+    /// `outside-source`, `requirement-ignored` or `weaker-line`.
     kind: &'static str,
     /// The configuration file, or the file of the client.
     path: String,
@@ -75,12 +75,18 @@ struct SuppressedJson {
     message: String,
     /// `comment` or `baseline`.
     by: &'static str,
-    /// The reason that the comment gives.
+    /// The reason that the comment or the baseline's entry gives.
     reason: Option<String>,
+    /// The last day of the exception in UTC, such as `2027-03-31`.
+    until: Option<String>,
 }
 
 impl SuppressedJson {
-    fn of(report: &Report, Suppressed { finding, by, reason }: &Suppressed, secrets: &Secrets) -> Self {
+    fn of(
+        report: &Report,
+        Suppressed { finding, by, reason, until }: &Suppressed,
+        secrets: &Secrets,
+    ) -> Self {
         Self {
             rule: finding.rule,
             path: report.file(finding.file).source().name().into(),
@@ -88,6 +94,7 @@ impl SuppressedJson {
             message: secrets.scrub(&finding.message.to_string()).into_owned(),
             by: if *by == SuppressedBy::Comment { "comment" } else { "baseline" },
             reason: reason.as_deref().map(|reason| secrets.scrub(reason).into_owned()),
+            until: until.map(|day| day.to_string()),
         }
     }
 }

@@ -125,7 +125,10 @@ fn group_by_place<'a>(exceptions: &'a [Suppressed], report: &Report) -> Vec<Vec<
     });
     let keyed = sorted.into_iter().map(|exception| {
         let start = exception.finding.span().map(|span| span.start);
-        ((report.files.position(exception.finding.file), start, &exception.reason), exception)
+        (
+            (report.files.position(exception.finding.file), start, &exception.reason, exception.until),
+            exception,
+        )
     });
     group_by_key(keyed).into_iter().map(|(_, group)| group).collect()
 }

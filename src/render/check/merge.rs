@@ -1,5 +1,5 @@
 //! Merges the findings about one mistake for the human-readable formats. A rule, a requirement and a lost guarantee
-//! may all report the same mistake.
+//! may all report the same mistake. A requirement that is not enforced stays apart, so that it does not seem to fail the run.
 
 use std::collections::HashMap;
 
@@ -14,7 +14,7 @@ use crate::{
     },
     base::{
         rule_id,
-        sort::{group_by_key, sorted_unique},
+        sort::{group_by_key, sorted_unique, unique_in_order},
         source::Span,
         text::{join_and, pluralize},
     },
@@ -113,8 +113,9 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
             // `None` sorts first, so each client must have its failure reported.
             clients.iter().map(|client| stopped_by.get(client).copied()).min()?
         };
-        if let Some(at) =
-            in_file.find(|at| follows_from(findings[*at], finding, shortfall)).or_else(elsewhere)
+        if !finding.policy.is_unenforced
+            && let Some(at) =
+                in_file.find(|at| follows_from(findings[*at], finding, shortfall)).or_else(elsewhere)
         {
             let mistake = by_failure.entry(at).or_insert_with(|| Mistake {
                 indices: vec![at],
@@ -147,8 +148,10 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
         // A weak override leaves its guarantees only in doubt, but it is the same mistake.
         let is_of_override = finding.evidence == EvidenceLevel::Inferred(Inference::Override);
         let explains = |mistake: &&mut Mistake<'_>| {
-            mistake.is_explained_by(finding)
-                || (is_of_override && overlap(mistake.shortfalls[0].0.span(), finding.span()))
+            let (first, _) = mistake.shortfalls[0];
+            !first.policy.is_unenforced
+                && (mistake.is_explained_by(finding)
+                    || (is_of_override && overlap(first.span(), finding.span())))
         };
         for line in [line_of(finding), (finding.file, None)] {
             let mut mistakes = by_line.get_mut(&line).into_iter().flatten();
@@ -206,6 +209,7 @@ impl Mistake<'_> {
             })
         };
         (facts.key, facts.is_set) == (shortfall.key, shortfall.is_set)
+            && first.policy.is_unenforced == finding.policy.is_unenforced
             && (!facts.is_set || overlap(first.span(), finding.span()))
             && shortfall.requirement.as_ref().is_none_or(is_compatible)
     }
@@ -275,6 +279,8 @@ impl Mistake<'_> {
         if !other_rules.is_empty() {
             merged.message.remark(format!("also {}", other_rules.join(", ")));
         }
+        let remarks = unique_in_order(findings.iter().flat_map(|finding| finding.policy.remarks()));
+        merged.message.set_policy_remarks(remarks);
 
         if let Some(rule) =
             self.rules.iter().find(|rule| rule.span() == merged.span() && self.suits_label_of(rule))
@@ -380,11 +386,15 @@ impl Mistake<'_> {
         let prevents_proof =
             |rule: &&&Finding| is_stopped || (rule.rule == rule_id::BROKEN_SYNTAX && losses.is_empty());
         if let Some(error) = self.rules.iter().find(prevents_proof) {
-            return format!("{}; {}, which cannot be proved", error.message, describe_policy(unmet));
+            let error = error.message.without_policy_remarks();
+            return format!("{error}; {}, which cannot be proved", describe_policy(unmet));
         }
 
-        let mut clauses: Vec<String> =
-            losses.iter().take(MAX_LOSSES).map(|loss| loss.message.to_string()).collect();
+        let mut clauses: Vec<String> = losses
+            .iter()
+            .take(MAX_LOSSES)
+            .map(|loss| loss.message.without_policy_remarks().to_string())
+            .collect();
         // The cause with which the last clause ends.
         let mut last_cause = losses.last().and_then(|loss| loss.shortfall.as_ref()?.loss_reason.as_deref());
         if losses.len() > MAX_LOSSES {
@@ -434,7 +444,7 @@ impl Mistake<'_> {
 
     /// Returns a rule's message without the services and environments that the shortfalls already name.
     fn without_repeated_qualifiers(&self, message: &Message) -> Message {
-        let mut message = message.clone();
+        let mut message = message.without_policy_remarks();
         let shortfalls = || self.shortfalls.iter().map(|(_, facts)| facts);
         message.drop_last_qualifier(|last| {
             matches!(last, Qualifier::Environments(names) if shortfalls().any(|facts| facts.environments == *names))

@@ -197,6 +197,9 @@ fn suppression(suppressed: &Suppressed) -> Value {
     if let Some(reason) = &suppressed.reason {
         value["justification"] = escaped(reason).into();
     }
+    if let Some(day) = suppressed.until {
+        value["properties"] = json!({ "until": day.to_string() });
+    }
     value
 }
 

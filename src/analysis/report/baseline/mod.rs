@@ -241,7 +241,7 @@ impl Baseline {
     pub(crate) fn suppress(report: &mut Report, covered: &[bool]) {
         for (finding, is_covered) in std::mem::take(&mut report.findings).into_iter().zip(covered) {
             if *is_covered {
-                report.suppressed.push(Suppressed { finding, by: SuppressedBy::Baseline, reason: None });
+                report.suppressed.push(Suppressed::new(finding, SuppressedBy::Baseline, None));
             } else {
                 report.findings.push(finding);
             }

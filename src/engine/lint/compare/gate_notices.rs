@@ -1,4 +1,4 @@
-//! Finds the files whose policy a change weakens, and those whose requirements are not enforced.
+//! Finds the files whose policy a change weakens, those whose requirements are ignored, and the exceptions that have ended.
 
 use std::{
     collections::{BTreeSet, HashMap, HashSet},
@@ -7,6 +7,7 @@ use std::{
 
 use super::base_pass::BasePass;
 use crate::{
+    analysis::finding::{Finding, Severity},
     analysis::report::{GateNotice, Report},
     analysis::rows::ListedClient,
     analysis::rule::{Rule, rule},
@@ -14,7 +15,11 @@ use crate::{
     base::sort::{group_by_key, sorted_unique},
     base::source::normalize_path,
     base::text::pluralize,
-    engine::lint::{FileSettings, pass::run::Pass, request::file_request::FileRequest},
+    engine::lint::{
+        FileSettings,
+        pass::run::{Pass, Run},
+        request::file_request::FileRequest,
+    },
     input::document::ServiceName,
     workspace::project::{GovernedFile, Project},
 };
@@ -155,6 +160,18 @@ pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeS
 pub(super) fn disabled_requirement_rules(applied: &FileSettings) -> impl Iterator<Item = &'static Rule> {
     let rules = [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule);
     rules.filter(|rule| !applied.selection.rules.contains(rule))
+}
+
+/// Names each exception that has ended while its finding is hidden as old. A plain run now reports that finding.
+pub(super) fn ended_exceptions(run: &Run) -> Vec<GateNotice> {
+    let matters = |finding: &&Finding| finding.severity > Severity::Info || run.is_failed_by(finding);
+    let notices = run.report.hidden().filter_map(|finding| {
+        let end = finding.policy.ended_exception.as_ref().filter(|_| matters(&finding))?;
+        let line = run.report.position(finding).map_or_default(|at| format!(" on line {}", at.line));
+        let message = format!("a plain run reports `{}`{line}, because {end}", finding.rule);
+        Some(GateNotice::new("exception-ended", run.report.file(finding.file).source().name(), message))
+    });
+    sorted_unique(notices)
 }
 
 /// Merges the statements that differ only in the file name into one notice.

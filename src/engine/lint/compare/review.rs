@@ -5,11 +5,14 @@ use std::{
     hash::Hash,
 };
 
+use jiff::civil::Date;
+
 use super::{
     base_pass::BasePass,
     baseline::Baselines,
     gate_notices::{
-        RenamedFiles, ignored_requirements, kafka_files, services_by_file, summarize, weakenings,
+        RenamedFiles, ended_exceptions, ignored_requirements, kafka_files, services_by_file, summarize,
+        weakenings,
     },
     guarantee_changes::ChangedClient,
     verdict::AnswerChange,
@@ -88,7 +91,7 @@ pub(crate) fn review(
     let improvements =
         changed.iter().filter_map(|client| Some((client.now.path.clone(), describe_improvements(client)?)));
     let review = Review {
-        notices: notices.chain(of_clients).collect(),
+        notices: notices.chain(of_clients).chain(ended_exceptions(&pass.run)).collect(),
         new_exceptions: selected(&exceptions, &is_new_exception),
         exceptions,
         lists_exceptions: false,
@@ -139,11 +142,11 @@ fn selected<T: Clone>(items: &[T], flags: &[bool]) -> Vec<T> {
 }
 
 fn exception_key<'a>(
-    Suppressed { finding, by, .. }: &'a Suppressed,
+    Suppressed { finding, by, until, .. }: &'a Suppressed,
     report: &'a Report,
     renamed: &'a RenamedFiles,
-) -> (&'a str, &'a str, &'a [String], bool, Option<String>) {
-    // An exception that now covers another value is new.
+) -> (&'a str, &'a str, &'a [String], bool, Option<String>, Option<Date>) {
+    // An exception that now covers another value, or ends on another day, is new.
     let facts = finding.shortfall.as_deref().filter(|facts| facts.is_set && facts.is_certain);
     let name = report.file(finding.file).source().name();
     (
@@ -152,6 +155,7 @@ fn exception_key<'a>(
         &finding.keys,
         *by == SuppressedBy::Comment,
         facts.and_then(|facts| facts.value.clone()),
+        *until,
     )
 }
 

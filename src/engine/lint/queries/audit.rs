@@ -55,6 +55,7 @@ impl Audit {
         {
             warnings.push(format!("the baseline was not applied: {error}"));
         }
+        pass.run.report.add_policy_remarks();
         Ok(Self {
             declarations: declarations(&request, &pass.run.report, &delivery_variables(&pass.clients)),
             clients: rows_to_show(pass.clients),

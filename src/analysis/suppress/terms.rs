@@ -1,0 +1,84 @@
+//! The reason for an exception, and the day on which it ends.
+
+use jiff::{Timestamp, civil::Date, tz::TimeZone};
+
+/// The start of a reason that gives a last day.
+const UNTIL: &str = "until=";
+
+/// What an exception says about itself.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub(crate) struct Terms {
+    pub(crate) reason: Option<String>,
+    /// The last day, in UTC, on which the exception covers its findings.
+    pub(crate) until: Option<Date>,
+}
+
+impl Terms {
+    /// Parses a text such as `until=2027-03-31 migrating`. The error is the word that is not a date.
+    pub(crate) fn parse(text: &str) -> Result<Self, &str> {
+        let text = without_separators(text);
+        let (until, reason) = match text.strip_prefix(UNTIL) {
+            Some(rest) => {
+                let (word, reason) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
+                let date = word.trim_end_matches([',', '.', ':', ';']).parse().or(Err(word))?;
+                (Some(date), without_separators(reason))
+            }
+            None => (None, text),
+        };
+        Ok(Self { reason: (!reason.is_empty()).then(|| reason.to_owned()), until })
+    }
+
+    pub(crate) fn has_ended(&self) -> bool {
+        self.until.is_some_and(|day| is_over(day, Timestamp::now()))
+    }
+
+    /// Returns the remark for a finding that the exception no longer covers.
+    pub(crate) fn describe_end(&self) -> Option<String> {
+        self.until.filter(|_| self.has_ended()).map(|day| format!("its exception ended on {day}"))
+    }
+}
+
+fn is_over(day: Date, now: Timestamp) -> bool {
+    day < TimeZone::UTC.to_datetime(now).date()
+}
+
+fn without_separators(text: &str) -> &str {
+    text.trim_matches(|c: char| c.is_whitespace() || matches!(c, ':' | '-' | '–' | '—'))
+}
+
+/// Whether a text may have a comment whose last day has passed.
+#[cfg(feature = "system")]
+pub(crate) fn may_have_ended_comment(text: &str) -> bool {
+    memchr::memmem::find_iter(text.as_bytes(), UNTIL).any(|at| {
+        let word = text[at..].split(char::is_whitespace).next().unwrap_or_default();
+        Terms::parse(word).is_ok_and(|terms| terms.has_ended())
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use jiff::civil::date;
+
+    use super::*;
+
+    #[test]
+    fn a_day_lasts_until_midnight_in_utc() {
+        let is_over_at = |time: &str| is_over(date(2027, 3, 31), time.parse().unwrap());
+        assert!(!is_over_at("2027-03-31T23:59:59Z"));
+        assert!(!is_over_at("2027-04-01T01:00:00+02:00"));
+        assert!(is_over_at("2027-04-01T00:00:00Z"));
+    }
+
+    #[test]
+    fn only_the_start_of_a_reason_gives_a_date() {
+        let terms = |reason: Option<&str>, until| Ok(Terms { reason: reason.map(str::to_owned), until });
+        let day = Some(date(2027, 3, 31));
+        assert_eq!(Terms::parse(" - until=2027-03-31: migrating"), terms(Some("migrating"), day));
+        assert_eq!(Terms::parse("until=2027-03-31"), terms(None, day));
+        for text in ["until 2020-01-31", "kept until=2020-01-31"] {
+            assert_eq!(Terms::parse(text), terms(Some(text), None));
+        }
+        assert_eq!(Terms::parse("until=2027-02-30 migrating"), Err("2027-02-30"));
+        assert_eq!(Terms::parse("until= 2027-03-31"), Err(""));
+    }
+}
