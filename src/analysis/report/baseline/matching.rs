@@ -19,19 +19,33 @@ use crate::{
     },
 };
 
-/// Returns, for each finding, whether the baseline covers it. `current_entries` lists the findings as baseline
-/// entries. Each match decrements its count in `unused`.
-pub(super) fn match_findings(
-    unused: &mut BTreeMap<Known, usize>,
+/// The number of findings that each entry can still cover.
+pub(super) type Unused<'a> = BTreeMap<&'a Known, usize>;
+
+/// The entries that cover a finding together. Empty if it is not covered.
+pub(super) type Covering<'a> = Vec<&'a Known>;
+
+pub(super) fn all_unused(entries: &BTreeMap<Known, usize>) -> Unused<'_> {
+    entries.iter().map(|(entry, count)| (entry, *count)).collect()
+}
+
+/// Returns the entries that cover each finding. `current_entries` lists the findings as baseline entries. Each match
+/// decrements its count in `unused`.
+pub(super) fn match_findings<'a>(
+    unused: &mut Unused<'a>,
     report: &Report,
     base: &BaselineRoot,
     current_entries: &[Known],
-) -> Vec<bool> {
-    let mut covered: Vec<bool> =
-        current_entries.iter().map(|current| unused.get_mut(current).is_some_and(try_decrement)).collect();
+) -> Vec<Covering<'a>> {
+    let identical = |current: &Known| {
+        let (&entry, _) = unused.get_key_value(current)?;
+        unused.get_mut(current).is_some_and(try_decrement).then_some(entry)
+    };
+    let mut covered: Vec<Covering<'a>> = current_entries.iter().map(identical).map(Vec::from_iter).collect();
 
     // Index the entries that no finding matches exactly.
-    let mut rest: Vec<(&Known, &mut usize)> = unused.iter_mut().filter(|(_, count)| **count > 0).collect();
+    let mut rest: Vec<(&'a Known, &mut usize)> =
+        unused.iter_mut().filter(|(_, count)| **count > 0).map(|(entry, count)| (*entry, count)).collect();
     let client_names = ClientNames::of(report);
     let mut by_key: HashMap<[&str; 3], Vec<usize>> = HashMap::new();
     for (index, &(entry, _)) in rest.iter().enumerate() {
@@ -42,8 +56,8 @@ pub(super) fn match_findings(
 
     // An entry that is not identical still covers a finding if it shares a key and its values are unchanged.
     let findings = || report.findings.iter().zip(current_entries);
-    for ((finding, current), is_covered) in findings().zip(&mut covered) {
-        if *is_covered {
+    for ((finding, current), covering) in findings().zip(&mut covered) {
+        if !covering.is_empty() {
             continue;
         }
         let in_use = client_names.in_use(finding.file);
@@ -59,12 +73,12 @@ pub(super) fn match_findings(
 
         let mut files =
             std::iter::once(finding.file).chain(finding.related.iter().map(|related| related.file));
-        *is_covered = files.any(|file| {
+        let index = files.find_map(|file| {
             let parsed = &report.file(file).parsed;
             let path = &base.relative_path(parsed.source().name());
             let lookups = current_and_former_ids(finding)
                 .flat_map(|id| names().map(move |key| [path.as_str(), id, key]));
-            lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().any(|index| {
+            lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().copied().find(|index| {
                 let (entry, count) = &mut rest[*index];
                 covers_reach(entry)
                     && is_unchanged(entry, current, finding, (file, parsed))
@@ -72,11 +86,12 @@ pub(super) fn match_findings(
                     && (try_decrement(count) || (file != finding.file && !entry.reach.declared().is_empty()))
             })
         });
+        covering.extend(index.map(|index| rest[index].0));
     }
 
     // A shared line has one finding, but its services or profiles may have been accepted one at a time.
-    for ((finding, current), is_covered) in findings().zip(&mut covered) {
-        if *is_covered {
+    for ((finding, current), covering) in findings().zip(&mut covered) {
+        if !covering.is_empty() {
             continue;
         }
         let entries =
@@ -91,24 +106,27 @@ pub(super) fn match_findings(
         }
 
         let joined = parts.iter().map(|index| rest[**index].0.reach.clone()).reduce(AffectedClients::joined);
-        *is_covered = joined
-            .is_some_and(|reach| reach.covers(&current.reach, client_names.in_use(finding.file)))
-            && parts.into_iter().all(|index| try_decrement(rest[*index].1));
+        if joined.is_some_and(|reach| reach.covers(&current.reach, client_names.in_use(finding.file)))
+            && parts.iter().all(|index| try_decrement(rest[**index].1))
+        {
+            covering.extend(parts.into_iter().map(|index| rest[*index].0));
+        }
     }
 
     // An entry for an unread client covers all findings at the overrides that its gap lists.
     let mut covered_gaps = HashMap::new();
-    for ((finding, current), is_covered) in findings().zip(&mut covered) {
-        if *is_covered {
+    for ((finding, current), covering) in findings().zip(&mut covered) {
+        if !covering.is_empty() {
             continue;
         }
         let Some(gap) = finding.shortfall.as_ref().and_then(|facts| facts.overriding.as_ref()?.gap) else {
             continue;
         };
-        *is_covered = *covered_gaps.entry((finding.file, gap)).or_insert_with(|| {
+        covering.extend(*covered_gaps.entry((finding.file, gap)).or_insert_with(|| {
             let entries = by_key.get(&[&*current.path, finding.rule, ""]);
-            entries.into_iter().flatten().any(|index| try_decrement(rest[*index].1))
-        });
+            let index = entries.into_iter().flatten().find(|index| try_decrement(rest[**index].1))?;
+            Some(rest[*index].0)
+        }));
     }
 
     cover_split_findings(report, current_entries, &mut covered);
@@ -117,7 +135,7 @@ pub(super) fn match_findings(
 }
 
 /// Covers a finding if the same mistake is covered with another severity, which it has on other releases.
-fn cover_split_findings(report: &Report, current_entries: &[Known], covered: &mut [bool]) {
+fn cover_split_findings(report: &Report, current_entries: &[Known], covered: &mut [Covering<'_>]) {
     let findings = report.findings.iter().enumerate().filter(|(_, finding)| may_share_entry(finding));
     let mistakes = findings.map(|(index, finding)| ((&current_entries[index], finding.span()), index));
     for (_, indexes) in group_by_key(mistakes) {
@@ -125,10 +143,12 @@ fn cover_split_findings(report: &Report, current_entries: &[Known], covered: &mu
     }
 }
 
-fn cover_all_if_any(indexes: &[usize], covered: &mut [bool]) {
-    if indexes.iter().any(|index| covered[*index]) {
-        for index in indexes {
-            covered[*index] = true;
+fn cover_all_if_any(indexes: &[usize], covered: &mut [Covering<'_>]) {
+    let Some(first) = indexes.iter().find(|index| !covered[**index].is_empty()) else { return };
+    let covering = covered[*first].clone();
+    for index in indexes {
+        if covered[*index].is_empty() {
+            covered[*index].clone_from(&covering);
         }
     }
 }
@@ -136,10 +156,10 @@ fn cover_all_if_any(indexes: &[usize], covered: &mut [bool]) {
 /// Covers a finding of declared clients if the same mistake at its place is covered by an entry that names no clients. That
 /// entry is for the whole file, although its clients may now word the finding differently.
 fn cover_other_declared_clients(
-    entries: &BTreeMap<Known, usize>,
+    entries: &Unused<'_>,
     report: &Report,
     current_entries: &[Known],
-    covered: &mut [bool],
+    covered: &mut [Covering<'_>],
 ) {
     let unlimited = entries.keys().filter(|entry| entry.reach.declared().is_empty());
     let unlimited: HashSet<_> = unlimited.map(|entry| (&entry.path, &entry.rule, &entry.keys)).collect();

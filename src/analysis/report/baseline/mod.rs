@@ -3,30 +3,25 @@
 //! A finding is identified by its file, rule, role, keys and values, so it still matches if its line moves.
 
 mod entry;
+mod file;
 mod matching;
+mod notes;
 
-use std::{
-    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
-    io::{self, Write},
-};
-
-use serde::{Deserialize, Serialize};
-use thiserror::Error;
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 pub(super) use self::entry::baseline_entries;
 pub use self::entry::{BaselineRoot, Known};
-use super::{Report, write_json};
+pub use self::file::BaselineError;
+pub(crate) use self::notes::Cover;
+use self::{matching::all_unused, notes::Note};
+use super::Report;
 use crate::{
     analysis::{
-        finding::{AffectedClients, Finding},
+        finding::Finding,
         rule::Rule,
         suppress::{Suppressed, SuppressedBy},
     },
-    base::{
-        rule_id,
-        sort::group_by_key,
-        source::{Source, decode},
-    },
+    base::{rule_id, sort::group_by_key},
 };
 
 /// The default name of the baseline file.
@@ -39,89 +34,22 @@ pub const DEFAULT_FILE: &str = "ackward-baseline.json";
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Baseline {
     entries: BTreeMap<Known, usize>,
+    /// The notes of the entries that have any, each with its share of the entry's count.
+    notes: BTreeMap<Known, Vec<(Note, usize)>>,
+    /// The fields of the file that ackward does not know.
+    other_fields: serde_json::Map<String, serde_json::Value>,
+    pub(crate) lines_of_invalid_dates: Vec<usize>,
 }
-
-/// The JSON structure of a baseline file.
-#[derive(Serialize, Deserialize)]
-struct File {
-    version: u32,
-    findings: Vec<Entry>,
-}
-
-#[derive(Serialize, Deserialize)]
-struct Entry {
-    path: String,
-    rule: String,
-    role: String,
-    keys: BTreeMap<String, Option<String>>,
-    #[serde(flatten)]
-    reach: AffectedClients,
-    /// The number of identical findings that this entry covers.
-    #[serde(default = "one", skip_serializing_if = "is_one")]
-    count: usize,
-}
-
-const fn one() -> usize {
-    1
-}
-
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde requires this signature")]
-const fn is_one(count: &usize) -> bool {
-    *count == 1
-}
-
-/// Why a file cannot be used as a baseline.
-#[derive(Clone, PartialEq, Eq, Debug, Error)]
-#[non_exhaustive]
-pub enum BaselineError {
-    /// The file is not valid baseline JSON.
-    #[error("{path}: invalid baseline: {why}")]
-    NoBaseline {
-        /// The path of the baseline file.
-        path: String,
-        /// The JSON parser's error message.
-        why: String,
-    },
-    /// The file has an unsupported format version.
-    #[error("{path}: unsupported baseline version {version}; this release reads version {VERSION}")]
-    Version {
-        /// The path of the baseline file.
-        path: String,
-        /// The format version that the file declares.
-        version: u32,
-    },
-}
-
-/// The current version of the baseline format.
-const VERSION: u32 = 1;
 
 /// The result of matching a baseline against the findings of a report.
 pub(crate) struct BaselineMatch {
-    /// For each finding, whether an entry covers it.
-    pub(crate) covered: Vec<bool>,
+    /// The cover of each finding.
+    pub(crate) covers: Vec<Cover>,
     /// The entries that no longer match any finding.
     pub(crate) stale: Vec<Known>,
 }
 
 impl Baseline {
-    /// Parses a baseline file.
-    ///
-    /// # Errors
-    /// Fails if the file is not a valid baseline, or has an unsupported version.
-    pub fn read(source: &Source) -> Result<Self, BaselineError> {
-        let path = || source.name().to_owned();
-        let file: File = serde_json::from_str(&decode(source.bytes()))
-            .map_err(|error| BaselineError::NoBaseline { path: path(), why: error.to_string() })?;
-        if file.version != VERSION {
-            return Err(BaselineError::Version { path: path(), version: file.version });
-        }
-        let mut entries = BTreeMap::new();
-        for Entry { path, rule, role, keys, reach, count } in file.findings {
-            *entries.entry(Known { path, rule, role, keys, reach }).or_default() += count;
-        }
-        Ok(Self { entries })
-    }
-
     /// Creates a baseline from all the findings of a report.
     pub fn of(report: &Report, base: &BaselineRoot) -> Self {
         let mut baseline = Self::default();
@@ -203,8 +131,8 @@ impl Baseline {
     /// An unmatched entry is stale if its file was checked and its rule `ran`, or if its file no longer
     /// exists. Other entries cannot be verified by this run.
     pub fn apply(&self, report: &mut Report, base: &BaselineRoot, ran: impl Fn(&str) -> bool) -> Vec<Known> {
-        let BaselineMatch { covered, stale } = self.compare(report, base, ran);
-        Self::suppress(report, &covered);
+        let BaselineMatch { covers, stale } = self.compare(report, base, ran);
+        Self::apply_covers(report, covers);
         stale
     }
 
@@ -215,12 +143,17 @@ impl Baseline {
         base: &BaselineRoot,
         ran: impl Fn(&str) -> bool,
     ) -> BaselineMatch {
-        let mut unmatched = self.entries.clone();
+        let mut unmatched = all_unused(&self.entries);
         let current = baseline_entries(report, base);
         let covered = matching::match_findings(&mut unmatched, report, base, &current);
+        // An entry that has ended covers nothing, but it is not stale while it has a finding.
+        let in_force = self
+            .has_ended_entries()
+            .then(|| matching::match_findings(&mut self.in_force(), report, base, &current));
+        let covers = self.covers(in_force.as_ref().unwrap_or(&covered), &covered);
 
         // A finding that spread to another client is reported, but its old clients still need their entry.
-        let reported = current.iter().zip(&covered).filter(|(_, is_covered)| !**is_covered);
+        let reported = current.iter().zip(&covered).filter(|(_, covering)| covering.is_empty());
         let reported = reported.map(|(now, _)| ((&now.path, &now.rule, &now.keys), &now.reach));
         let reported: HashMap<_, _> = group_by_key(reported).into_iter().collect();
         unmatched.retain(|old, _| {
@@ -234,7 +167,23 @@ impl Baseline {
         let was_checked = |entry: &Known| ran(&entry.rule) && unchecked_part(entry).is_none();
         let is_stale = |entry: &Known| is_deleted(entry) || was_checked(entry);
         let unused = unmatched.into_iter().flat_map(|(entry, count)| std::iter::repeat_n(entry, count));
-        BaselineMatch { covered, stale: unused.filter(is_stale).collect() }
+        BaselineMatch { covers, stale: unused.filter(|entry| is_stale(entry)).cloned().collect() }
+    }
+
+    /// Suppresses each finding whose cover is in force, and marks those whose cover has ended.
+    pub(crate) fn apply_covers(report: &mut Report, covers: Vec<Cover>) {
+        for (mut finding, cover) in std::mem::take(&mut report.findings).into_iter().zip(covers) {
+            match cover {
+                Cover::InForce(terms) => {
+                    finding.policy.ended_exception = None;
+                    report.suppressed.push(Suppressed::on_terms(finding, SuppressedBy::Baseline, terms));
+                    continue;
+                }
+                Cover::Ended(end) => finding.policy.ended_exception = Some(end),
+                Cover::Missing => {}
+            }
+            report.findings.push(finding);
+        }
     }
 
     /// Moves each finding whose `covered` flag is set to the report's list of suppressed findings.
@@ -253,7 +202,7 @@ impl Baseline {
     pub fn without(mut self, stale: &[Known]) -> Self {
         for entry in stale {
             if let Some(count) = self.entries.get_mut(entry) {
-                *count -= 1;
+                *count = count.saturating_sub(1);
             }
         }
         self.entries.retain(|_, count| *count > 0);
@@ -296,10 +245,11 @@ impl Baseline {
         Some(unchecked)
     }
 
-    /// Splits the baseline into the entries whose rule satisfies `is_selected`, and the others.
-    pub(crate) fn split_by_rule(self, is_selected: impl Fn(&str) -> bool) -> (Self, Self) {
-        let (selected, others) = self.entries.into_iter().partition(|(entry, _)| is_selected(&entry.rule));
-        (Self { entries: selected }, Self { entries: others })
+    /// Splits the baseline into the entries whose rule satisfies `is_selected`, and the others. Neither has notes.
+    pub(crate) fn split_by_rule(&self, is_selected: impl Fn(&str) -> bool) -> (Self, Self) {
+        let (selected, others) =
+            self.entries.clone().into_iter().partition(|(entry, _)| is_selected(&entry.rule));
+        (Self { entries: selected, ..Self::default() }, Self { entries: others, ..Self::default() })
     }
 
     /// Adds the entries of `other`. An entry that both have gets the higher count.
@@ -310,29 +260,21 @@ impl Baseline {
         }
         self
     }
-
-    /// Writes the baseline as sorted, indented JSON, so that changes are easy to review.
-    pub fn write(&self, out: &mut dyn Write) -> io::Result<()> {
-        let entry = |(known, count): (&Known, &usize)| {
-            let Known { path, rule, role, keys, reach } = known.clone();
-            Entry { path, rule, role, keys, reach, count: *count }
-        };
-        write_json(&File { version: VERSION, findings: self.entries.iter().map(entry).collect() }, out)
-    }
 }
 
 /// Returns the entries for the findings of a report that the `kept` entries of unchecked clients cover too.
 fn covered_by(kept: &BTreeMap<Known, usize>, report: &Report, base: &BaselineRoot) -> Vec<Known> {
     let current = baseline_entries(report, base);
-    let by_any = matching::match_findings(&mut kept.clone(), report, base, &current);
-    let mut of_profiles = kept.clone();
+    let by_any = matching::match_findings(&mut all_unused(kept), report, base, &current);
+    let mut of_profiles = all_unused(kept);
     of_profiles.retain(|entry, _| entry.reach.profiles().next().is_some());
     let by_profile = matching::match_findings(&mut of_profiles, report, base, &current);
     let is_covered = |index: usize, entry: &Known| {
         // A profile's line may repeat one of the base settings, which still needs the entry without profiles.
         let is_repeat =
             entry.reach.profiles().next().is_some() && repeats_earlier_key(&report.findings[index], report);
-        if is_repeat { by_profile[index] } else { by_any[index] }
+        let covering = if is_repeat { &by_profile[index] } else { &by_any[index] };
+        !covering.is_empty()
     };
     let entries = current.into_iter().enumerate();
     entries.filter(|(index, entry)| is_covered(*index, entry)).map(|(_, entry)| entry).collect()
@@ -352,7 +294,7 @@ mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::base::source::FileSpan;
+    use crate::base::source::{FileSpan, Source};
     use crate::{
         analysis::finding::{FileId, Outcome, Severity},
         analysis::report::ReportedFile,

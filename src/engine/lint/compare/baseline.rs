@@ -10,9 +10,9 @@ use std::{
 use super::baseline_files::{BaselineFiles, BaselineUpdate};
 use crate::{
     analysis::finding::Finding,
-    analysis::report::{Baseline, DEFAULT_FILE, Known, Report, SecretsCache},
+    analysis::report::{Baseline, Cover, DEFAULT_FILE, Known, Report, SecretsCache},
     analysis::rule::{RuleSet, rule},
-    analysis::suppress::{Suppressed, SuppressedBy},
+    analysis::suppress::{Suppressed, SuppressedBy, Terms},
     base::rule_id,
     base::sort::sorted_unique,
     base::source::{normalize_path, slash_path},
@@ -100,7 +100,8 @@ impl Pass {
         result?;
 
         if let Some(update) = update {
-            add_blocking_findings(&update, &files, unaffected, run, notices)?;
+            let terms = &lookup.options().terms_of_new_entries;
+            add_blocking_findings(&update, &files, terms, unaffected, run, notices)?;
             baselines.note_next_step(&update.path, lookup, run, notices);
         }
         Ok(())
@@ -110,7 +111,8 @@ impl Pass {
 impl Baselines {
     /// Suppresses the findings in the baseline, reports stale entries, and writes the baseline if requested.
     pub fn apply(&self, run: &mut Run, working_dir: &Path, notices: &mut dyn Notices) -> Result<(), Error> {
-        self.apply_in(Arc::new(Disk), Coverage::All, run, working_dir, notices)
+        let files = BaselineFiles { file_system: Arc::new(Disk), working_dir };
+        self.apply_in(&files, Coverage::All, &Terms::default(), run, notices)
     }
 
     /// Replaces the entries of the checked files, or removes the stale ones from the `known` baseline.
@@ -123,7 +125,8 @@ impl Baselines {
     ) -> Result<(), Error> {
         let path = self.path_to_write(lookup, run);
         let with_target = Self { target: Some(path.clone()), ..self.clone() };
-        with_target.apply_in(files_for_writing(lookup), coverage, run, &lookup.here, notices)?;
+        let files = BaselineFiles { file_system: files_for_writing(lookup), working_dir: &lookup.here };
+        with_target.apply_in(&files, coverage, &lookup.options().terms_of_new_entries, run, notices)?;
 
         self.note_next_step(&path, lookup, run, notices);
         Ok(())
@@ -182,7 +185,8 @@ impl Baselines {
 
         // Compare each baseline with all findings, so that an entry does not look stale because another
         // baseline covers it too.
-        let mut covered = restore_old_findings(&mut run.report);
+        let old = restore_old_findings(&mut run.report);
+        let mut covers = vec![Cover::Missing; run.report.findings.len()];
         for path in &baselines {
             let baseline = match files.read_in_force(path, base)? {
                 Some(baseline) => baseline,
@@ -193,14 +197,20 @@ impl Baselines {
 
             let comparison =
                 baseline.compare(&run.report, &files.root_for_pruning(path, &baseline, &run.tasks), ran);
-            for (by_any, by_this) in covered.iter_mut().zip(comparison.covered) {
-                *by_any |= by_this;
+            for (by_any, by_this) in covers.iter_mut().zip(comparison.covers) {
+                by_any.add(by_this);
             }
+            report_invalid_dates(path, &baseline, notices);
             if coverage != Coverage::NewFindings && !run.incomplete {
                 report_stale(path, &comparison.stale, notices);
             }
         }
-        Baseline::suppress(&mut run.report, &covered);
+
+        // An old finding stays hidden, even if its entry has ended.
+        let uncovered_old = covers[..old].iter().filter(|cover| !cover.is_in_force()).count();
+        Baseline::apply_covers(&mut run.report, covers);
+        let is_old: Vec<_> = (0..run.report.findings.len()).map(|index| index < uncovered_old).collect();
+        Baseline::suppress(&mut run.report, &is_old);
         Ok(())
     }
 
@@ -216,10 +226,10 @@ impl Baselines {
         }
     }
 
-    /// Whether the baseline at an absolute path exists and is valid.
-    pub(super) fn is_valid(path: &Path, lookup: &Lookup) -> bool {
+    /// Whether the baseline at an absolute path exists, is valid, and has no entry that has ended.
+    pub(super) fn is_valid_and_in_force(path: &Path, lookup: &Lookup) -> bool {
         let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
-        matches!(files.read(path), Ok(Some(_)))
+        matches!(files.read(path), Ok(Some(baseline)) if !baseline.has_ended_entries())
     }
 
     /// Accesses the baseline files, so that a change to one of them alone is compared with the base revision.
@@ -233,12 +243,12 @@ impl Baselines {
     pub(super) fn covered(&self, lookup: &Lookup, run: &Run) -> Vec<bool> {
         let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
         let compare = |path: PathBuf| {
-            Some(
-                files.read(&path).ok()??.compare(&run.report, &files.baseline_root(&path), |_| false).covered,
-            )
+            Some(files.read(&path).ok()??.compare(&run.report, &files.baseline_root(&path), |_| false).covers)
         };
         let each: Vec<_> = self.paths_to_read(lookup, run).into_iter().filter_map(compare).collect();
-        (0..run.report.findings.len()).map(|index| each.iter().any(|covered| covered[index])).collect()
+        (0..run.report.findings.len())
+            .map(|index| each.iter().any(|covers| covers[index].is_in_force()))
+            .collect()
     }
 
     /// Like [`Self::covered`], but an entry that fits several findings goes to one that `is_old` marks.
@@ -297,13 +307,12 @@ impl Baselines {
 
     fn apply_in(
         &self,
-        file_system: Arc<dyn FileSystem>,
+        files: &BaselineFiles<'_>,
         coverage: Coverage,
+        terms: &Terms,
         run: &mut Run,
-        working_dir: &Path,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
-        let files = BaselineFiles { file_system, working_dir };
         let ran = coverage.fully_checked_rules(run);
         let report = &mut run.report;
 
@@ -339,7 +348,9 @@ impl Baselines {
 
                 let rewritten = Baseline::of(report, &base)
                     .with_unchecked_files(&of_checked_rules, report, &base)
-                    .union(of_other_rules);
+                    .union(of_other_rules)
+                    .with_notes_of(&earlier, terms, report, &base)
+                    .renewed(&earlier, terms, report, &base);
                 update.write_and_note(&rewritten, notices)?;
                 rewritten.apply(report, &base, ran);
             }
@@ -355,6 +366,7 @@ impl Baselines {
 fn add_blocking_findings(
     update: &BaselineUpdate,
     files: &BaselineFiles<'_>,
+    terms: &Terms,
     unaffected: &[Finding],
     run: &mut Run,
     notices: &mut dyn Notices,
@@ -367,7 +379,8 @@ fn add_blocking_findings(
     }
 
     let report = &mut run.report;
-    let mut baseline = files.read(&update.path)?.unwrap_or_default();
+    let earlier = files.read(&update.path)?.unwrap_or_default();
+    let mut baseline = earlier.clone();
     let root = files.root_for_pruning(&update.path, &baseline, &run.tasks);
     let mut added = Baseline::default();
     added.add(report, &root, &is_accepted);
@@ -380,10 +393,15 @@ fn add_blocking_findings(
     });
     let hidden: Vec<_> = hidden.cloned().chain(old_parts).collect();
     report.findings.extend(hidden);
-    let replaced = if run.incomplete { Vec::new() } else { baseline.replaced_by(&added, report, &root) };
+    let mut replaced = if run.incomplete { Vec::new() } else { baseline.replaced_by(&added, report, &root) };
+    // The finding of an entry that has ended is old, so no new entry would take over its date after a move.
+    replaced.retain(|entry| !earlier.has_ended(entry));
     report.findings.truncate(is_accepted.len());
 
-    update.write_and_note(&baseline.without(&replaced), notices)?;
+    update.write_and_note(
+        &baseline.without(&replaced).with_notes_of(&earlier, terms, report, &root),
+        notices,
+    )?;
     name_accepted_findings(report, &is_accepted, notices);
     Baseline::suppress(report, &is_accepted);
     Ok(())
@@ -409,16 +427,16 @@ fn name_accepted_findings(report: &Report, is_accepted: &[bool], notices: &mut d
     }
 }
 
-/// Moves the findings that a base revision had back among the others, and returns for each finding whether it is one.
+/// Moves the findings that a base revision had back among the others, and returns their number.
 ///
 /// They come first, so that they use up their baseline entries. Otherwise such an entry would cover a new copy.
-fn restore_old_findings(report: &mut Report) -> Vec<bool> {
+fn restore_old_findings(report: &mut Report) -> usize {
     let old = report.suppressed.extract_if(.., |suppressed| suppressed.by == SuppressedBy::Baseline);
     let old: Vec<_> = old.map(|suppressed| suppressed.finding).collect();
 
-    let was_old = [vec![true; old.len()], vec![false; report.findings.len()]].concat();
+    let count = old.len();
     report.findings.splice(..0, old);
-    was_old
+    count
 }
 
 /// Returns the files that decide what a new baseline keeps. `--tracked` hides untracked files, whose entries would then
@@ -441,6 +459,15 @@ fn not_found_error(path: &Path) -> Error {
 fn not_written_error(path: &Path) -> Error {
     let message = "no such file or directory; run `ackward --write-baseline` to create it";
     Error::Read { path: slash_path(path), error: io::Error::new(io::ErrorKind::NotFound, message) }
+}
+
+fn report_invalid_dates(path: &Path, baseline: &Baseline, notices: &mut dyn Notices) {
+    for line in &baseline.lines_of_invalid_dates {
+        let path = slash_path(path);
+        notices.warning(&format!(
+            "{path}:{line}: `until` is not a date such as 2027-03-31, so the entry covers nothing"
+        ));
+    }
 }
 
 /// Reports baseline entries that no longer match a finding.

@@ -11,6 +11,8 @@ use crate::{analysis::rows::Requirement, engine::lint::notices::Detail, workspac
 #[allow(clippy::struct_excessive_bools, reason = "independent flags")]
 pub(crate) struct RunOptions {
     pub(crate) required: Option<Arc<Requirement>>,
+    /// The reason and the date for the entries that the run adds to a baseline.
+    pub(crate) terms_of_new_entries: crate::analysis::suppress::Terms,
     pub(crate) fails_on_unchecked: bool,
     /// Whether to disregard the `baseline` of `ackward.toml`.
     pub(crate) ignores_baseline: bool,

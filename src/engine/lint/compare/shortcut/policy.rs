@@ -3,8 +3,9 @@
 //! Some mistakes in `ackward.toml` are reported on every commit, but only if a client that they concern is loaded. A
 //! selector that matches nothing needs no check here, because it also matches nothing among fewer files.
 
+use super::text_search::matching_files;
 use crate::{
-    analysis::finding::Severity,
+    analysis::{finding::Severity, suppress::may_have_ended_comment},
     engine::lint::{
         Baselines, NoNotices, compare::gate_notices::disabled_requirement_rules,
         request::file_request::FileRequest,
@@ -20,7 +21,7 @@ pub(super) struct Policy {
 
 /// Fails with the reason if any file of `request` could cause a message without being changed.
 pub(super) fn inspect(request: &FileRequest, work_tree: &WorkTree) -> Result<Policy, &'static str> {
-    const INVALID: &str = "the policy or a baseline is invalid";
+    const INVALID: &str = "the policy or a baseline is invalid, or an entry has ended";
     if work_tree
         .files_named(MISNAMED_FILE)
         .chain(work_tree.untracked_files_named(MISNAMED_FILE))
@@ -35,17 +36,21 @@ pub(super) fn inspect(request: &FileRequest, work_tree: &WorkTree) -> Result<Pol
     for input in request.one_input_for_each_policy().or(Err(INVALID))? {
         let applied = lookup.settings_for(input, &mut NoNotices).or(Err(INVALID))?;
         let project = &applied.project;
-        if !project.notices.is_empty() || !project.baselines().all(|path| Baselines::is_valid(path, &lookup))
+        if !project.notices.is_empty()
+            || !project.baselines().all(|path| Baselines::is_valid_and_in_force(path, &lookup))
         {
             return Err(INVALID);
         }
         if project.has_blocks_that_need_all_clients() {
-            return Err("the policy has a pipeline, declared files or required profiles");
+            return Err("the policy has a pipeline, declared files, required profiles or `client-from`");
         }
         if disabled_requirement_rules(&applied).next().is_some() {
             return Err("the policy disables the rule of requirements");
         }
         may_show_tests |= applied.fail_on == Some(Severity::Info) || !applied.settings.severity.is_empty();
+    }
+    if !matching_files(request.inputs.iter().collect(), &request.lookup, may_have_ended_comment).is_empty() {
+        return Err("an exception may have ended");
     }
     Ok(Policy { may_show_tests })
 }
