@@ -107,7 +107,7 @@ _ackward() {
 
     case "${cmd}" in
         ackward)
-            opts="-o -q -v -h -V --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --diff-base --tracked --staged --baseline --no-baseline --write-baseline --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --show-settings --color --help --version check guarantees effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
+            opts="-o -q -v -h -V --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --diff-base --tracked --staged --baseline --no-baseline --write-baseline --reason --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --show-settings --color --help --version check guarantees effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 1 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -199,6 +199,10 @@ _ackward() {
                     if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
                         compopt -o filenames
                     fi
+                    return 0
+                    ;;
+                --reason)
+                    COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
                 --format)
@@ -305,7 +309,7 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__check)
-            opts="-o -q -v -h --color --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --diff-base --tracked --staged --baseline --no-baseline --write-baseline --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --show-settings --help"
+            opts="-o -q -v -h --color --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --diff-base --tracked --staged --baseline --no-baseline --write-baseline --reason --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --show-settings --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -401,6 +405,10 @@ _ackward() {
                     if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
                         compopt -o filenames
                     fi
+                    return 0
+                    ;;
+                --reason)
+                    COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
                 --format)

@@ -1,6 +1,6 @@
 # Print an optspec for argparse to handle cmd's options that are independent of any subcommand.
 function __fish_ackward_global_optspecs
-    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated render diff-base= tracked staged baseline= no-baseline write-baseline= format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= as-written select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= show-settings= color= h/help V/version
+    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated render diff-base= tracked staged baseline= no-baseline write-baseline= reason= format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= as-written select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= show-settings= color= h/help V/version
 end
 
 function __fish_ackward_needs_command
@@ -192,6 +192,7 @@ complete -c ackward -n "__fish_ackward_needs_command" -l config -d 'Use this con
 complete -c ackward -n "__fish_ackward_needs_command" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
 complete -c ackward -n "__fish_ackward_needs_command" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
+complete -c ackward -n "__fish_ackward_needs_command" -l reason -d 'Give the entries that --write-baseline adds this reason, which may start with until=YYYY-MM-DD' -r
 complete -c ackward -n "__fish_ackward_needs_command" -l format -d 'text, concise, json, sarif, github, gitlab, junit, checkstyle, rdjson or markdown; FORMAT=FILE writes it to a file; can be repeated' -r -f -a "text\t''
 concise\t''
 json\t''
@@ -1060,6 +1061,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l config -d 'Use
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l reason -d 'Give the entries that --write-baseline adds this reason, which may start with until=YYYY-MM-DD' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l format -d 'text, concise, json, sarif, github, gitlab, junit, checkstyle, rdjson or markdown; FORMAT=FILE writes it to a file; can be repeated' -r -f -a "text\t''
 concise\t''
 json\t''

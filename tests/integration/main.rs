@@ -37,6 +37,7 @@ mod model;
 mod mutants;
 mod oracle;
 mod packaging;
+mod policy;
 mod prefixes;
 mod properties_reader;
 mod quickstart;

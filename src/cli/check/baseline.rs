@@ -6,6 +6,7 @@ use clap::{Args, ValueHint};
 
 use super::auto_base::{self, Bases};
 use crate::{
+    analysis::suppress::Terms,
     cli::{CliError, Terminal, reading::current_dir},
     engine::lint::Baselines,
 };
@@ -43,6 +44,11 @@ pub struct BaselineArgs {
     #[arg(long, value_name = "FILE.json", value_hint = ValueHint::FilePath)]
     #[allow(clippy::option_option, reason = "the flag with or without a value")]
     pub write_baseline: Option<Option<PathBuf>>,
+
+    /// Give the entries that --write-baseline adds this reason, which may start with until=YYYY-MM-DD
+    #[arg(long, value_name = "TEXT", value_parser = super::fix::parse_terms)]
+    #[arg(requires = "write_baseline", conflicts_with = "baseline")]
+    pub(crate) reason: Option<Terms>,
 }
 
 impl BaselineArgs {

@@ -156,6 +156,7 @@ fn run_options(args: &CheckArgs, targets: &[FormatSpec]) -> RunOptions {
         reads_index: args.comparison.staged,
         renderer: args.render.then(|| Renderer::with_progress(render_progress(args.quiet)).into()),
         finds_deciding_lines: args.comparison.diff_base.is_some(),
+        terms_of_new_entries: args.comparison.reason.clone().unwrap_or_default(),
         ignores_baseline: args.comparison.no_baseline,
         lists_clients: may_note_unpaired_files || output_needs_clients,
         names_assumed_release: !args.verbose && output::shows_summary(args, targets),
