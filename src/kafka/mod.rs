@@ -16,6 +16,7 @@ mod platform;
 pub(crate) mod prefix;
 mod role;
 mod secret;
+mod serializers;
 mod value;
 mod vendors;
 
@@ -35,6 +36,7 @@ pub use secret::{
     HIDDEN, is_common_word, is_secret_key, key_with_trailing_text, redacted, secret_in_key, secret_parts,
 };
 pub(crate) use secret::{is_known_setting, is_public_setting, looks_like_name};
+pub(crate) use serializers::SerializerKey;
 pub use value::{Value, ValueError};
 pub use vendors::{Handler, VendorClass};
 

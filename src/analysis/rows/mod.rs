@@ -19,7 +19,7 @@ pub(crate) use self::{
     constructions::{borrowed_rows_to_show, merge_branches, rows_to_show},
     listed_guarantee::ListedGuarantee,
     listing::{RowDetail, editable_parts, for_each_resolved_client, list_clients},
-    requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
+    requirement::{ClientRelease, PartRequirements, Requirement, assumed_guarantees, check_requirements},
     uncommitted_reads::report_uncommitted_reads,
     values::{ChangedValue, ShownValue},
 };

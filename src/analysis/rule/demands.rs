@@ -7,8 +7,11 @@ use super::{
 };
 use crate::{
     analysis::finding::{Shortfall, UnmetRequirement},
-    kafka::{DeliveryGuarantee, KeyId},
+    kafka::{DeliveryGuarantee, KeyId, SerializerKey},
 };
+
+/// The demand for a minimum release.
+pub(crate) const MIN_CLIENT: &str = "min-client";
 
 impl Shortfall {
     /// Describes unmet demands, from the arguments of their finding's message.
@@ -25,7 +28,8 @@ impl Shortfall {
 
 /// Returns the demands that are not client settings.
 fn special_demands() -> impl Iterator<Item = &'static str> {
-    DeliveryGuarantee::ALL.into_iter().map(DeliveryGuarantee::name).chain([PROCESSING_GUARANTEE])
+    let guarantees = DeliveryGuarantee::ALL.into_iter().map(DeliveryGuarantee::name);
+    guarantees.chain([MIN_CLIENT, PROCESSING_GUARANTEE]).chain(SerializerKey::all().map(|key| key.name))
 }
 
 /// Returns the canonical name of a guarantee or a setting.

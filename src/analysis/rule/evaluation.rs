@@ -13,6 +13,8 @@ pub(crate) enum Proof {
     AsWritten,
     /// There is a finding.
     Missing,
+    /// There is a finding, but the requirement is not enforced.
+    Unenforced,
 }
 
 /// The results of the requirements for the clients of a file.

@@ -2,12 +2,14 @@
 
 use std::fmt;
 
+use regex::{Regex, RegexBuilder};
+
 use super::accepted::OFFSET_RESET_ALIASES;
 use crate::{
     base::{text::join_or, version::Family},
-    kafka::{KeyId, Value, family::keys::sarama, key},
+    kafka::{KeyId, Role, Value, family::keys::sarama, java_trim, key, redacted},
     model::{
-        effective::Effective,
+        effective::{Effective, is_placeholder},
         resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
     },
 };
@@ -22,17 +24,35 @@ pub(crate) const PROCESSING_MODES: [&str; 4] =
 #[derive(Clone, Debug)]
 pub(crate) enum ValueConstraint {
     OneOf(Vec<String>),
-    Range { min: Option<i64>, max: Option<i64> },
+    Range {
+        min: Option<i64>,
+        max: Option<i64>,
+    },
+    /// A regular expression as it is written, and compiled for whole values.
+    Pattern(String, Regex),
 }
 
 impl ValueConstraint {
-    pub(crate) fn contains(&self, name: &str, text: &str, family: Family) -> bool {
-        let text = canonical(name, text);
+    /// Compiles a pattern for the setting `name`. It ignores case where a list of values does.
+    pub(crate) fn pattern(name: &str, pattern: &str) -> Result<Self, regex::Error> {
+        // Inside the group, a stray parenthesis would be valid and would undo the anchors.
+        Regex::new(pattern)?;
+        let whole = RegexBuilder::new(&format!("^(?:{pattern})$"))
+            .case_insensitive(!is_case_sensitive(name))
+            .build()?;
+        Ok(Self::Pattern(pattern.into(), whole))
+    }
+
+    pub(crate) fn contains(&self, name: &str, written: &str, family: Family) -> bool {
+        let text = canonical(name, written);
         let is_unlimited = matches!(
             (name, &*text, family),
             ("acks", "-1", _) | ("delivery.timeout.ms", "0", Family::Librdkafka)
         );
         match self {
+            Self::Pattern(_, whole) => {
+                whole.is_match(written) || (name == "acks" && is_unlimited && whole.is_match("all"))
+            }
             Self::OneOf(values) => values.iter().any(|allowed| canonical(name, allowed) == text),
             Self::Range { max, .. } if is_unlimited => max.is_none_or(|max| max == -1 && name == "acks"),
             #[expect(clippy::cast_precision_loss, reason = "bounds below 2^53 are exact")]
@@ -54,7 +74,17 @@ impl ValueConstraint {
                     (0..).zip(["none", "gzip", "snappy", "lz4", "zstd"]).find(|(id, _)| Some(*id) == number);
                 (sarama::PRODUCER_COMPRESSION, codec.map(|(_, name)| allows(name)))
             }
-            _ => (key, client.certain_value(key).map(|value| allows(&value.to_string()))),
+            _ => {
+                // An id that the client generates follows no team's convention, whatever it looks like.
+                let is_generated =
+                    key == key::CLIENT_ID && client.setting(key).is_some_and(|id| id.by.is_none());
+                let is_allowed = |value: &Value<'_>| match (self, value) {
+                    (Self::Pattern(..), _) if is_generated || *value == Value::Null => false,
+                    (Self::Pattern(..), Value::List(items)) => allows(&items.join(",")),
+                    _ => allows(&value.to_string()),
+                };
+                (key, client.certain_value(key).map(is_allowed))
+            }
         }
     }
 
@@ -89,12 +119,7 @@ impl ValueConstraint {
         producer: &ResolvedClient<'_>,
     ) -> GuaranteeStatus {
         let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
-        let is_open = !producer.effective.open_reasons.is_empty()
-            && config
-                .client
-                .layered()
-                .is_none_or(|client| !client.is_open() || client.may_override(PROCESSING_GUARANTEE));
-        let (value, state) = if is_open {
+        let (value, state) = if may_be_set_elsewhere(PROCESSING_GUARANTEE, config, producer) {
             (None, " may be set elsewhere".into())
         } else {
             match entry.map(|entry| entry.marked_value().trim()) {
@@ -114,6 +139,45 @@ impl ValueConstraint {
         status
     }
 
+    /// Checks a setting as it is written, such as one of a serializer. No default counts, so it has to be set.
+    pub(in crate::analysis) fn check_written(
+        &self,
+        name: &str,
+        config: &ClientConfig<'_>,
+        client: &ResolvedClient<'_>,
+    ) -> GuaranteeStatus {
+        let family = client.effective.version.family();
+        let prefixed = format!("{}{name}", config.prefix(client.inner, &[client.effective.version]));
+        let for_role = format!("{}.{name}", client.effective.role.name());
+        let names = if client.inner.is_some() {
+            &[&*prefixed, &*for_role, name][..]
+        } else {
+            &[&*prefixed, name][..]
+        };
+        let written = names.iter().find_map(|name| config.settings.last_setting(name));
+        let written =
+            written.filter(|(_, entry)| entry.setting().is_none_or(|setting| setting.problem.is_none()));
+
+        // Other libraries configure their serializers in code, and Connect has converters.
+        let has_serializers =
+            family == Family::Java && (client.inner.is_none() || config.role == Role::Streams);
+        let (holds, state) = match written.map(|(value, _)| java_trim(value)) {
+            _ if !has_serializers => (None, " is not read for this kind of client".into()),
+            _ if may_be_set_elsewhere(name, config, client) => (None, " may be set elsewhere".into()),
+            Some(value) if is_placeholder(value) => (None, " is set at run time".into()),
+            Some(value) => (Some(self.contains(name, value, family)), format!("={}", redacted(name, value))),
+            None => (Some(false), " is not set".into()),
+        };
+
+        let mut status = client.status_for_key(key::CLIENT_ID, holds);
+        // Otherwise the reason is a failure to start.
+        if status.holds == holds {
+            status.entry = written.map(|(_, entry)| entry.index);
+            status.set_reason(format!("{name}{state}"));
+        }
+        status
+    }
+
     /// Returns the value that a fix should set: the only allowed value, or the bound that `value` violates.
     pub(in crate::analysis) fn nearest_value(&self, value: Option<i64>) -> Option<String> {
         match self {
@@ -124,6 +188,7 @@ impl ValueConstraint {
             Self::Range { min, max } => {
                 min.filter(|min| value < Some(*min)).or(*max).map(|to| to.to_string())
             }
+            Self::Pattern(..) => None,
         }
     }
 }
@@ -135,17 +200,25 @@ impl fmt::Display for ValueConstraint {
             Self::Range { min: Some(min), max: Some(max) } => write!(f, "{min} to {max}"),
             Self::Range { min: Some(min), .. } => write!(f, "at least {min}"),
             Self::Range { max, .. } => write!(f, "at most {}", max.unwrap_or(i64::MAX)),
+            Self::Pattern(pattern, _) => write!(f, "of the form `{pattern}`"),
         }
     }
 }
 
+/// Whether settings that were not read may replace `name`, which is not a key of the client itself.
+fn may_be_set_elsewhere(name: &str, config: &ClientConfig<'_>, client: &ResolvedClient<'_>) -> bool {
+    !client.effective.open_reasons.is_empty()
+        && config.client.layered().is_none_or(|client| !client.is_open() || client.may_override(name))
+}
+
+fn is_case_sensitive(name: &str) -> bool {
+    matches!(name.rsplit('.').next(), Some("id" | "rack" | "location" | "name" | "url"))
+}
+
 /// Returns the same text for all ways to write one value of the setting `name`.
 fn canonical(name: &str, text: &str) -> String {
-    let is_case_sensitive =
-        matches!(name.rsplit('.').next(), Some("id" | "rack" | "location" | "name" | "url"));
-
     let element = |text: &str| {
-        if is_case_sensitive {
+        if is_case_sensitive(name) {
             return text.trim().to_owned();
         }
 

@@ -2,7 +2,10 @@
 
 use super::comment::{is_suppression_rule, split_demand};
 use crate::{
-    analysis::finding::{Edit, FileId, Finding},
+    analysis::{
+        finding::{Edit, FileId, Finding},
+        rule::demands::MIN_CLIENT,
+    },
     base::{
         sort::{group_by_key, sorted_unique},
         source::{Source, Span},
@@ -22,7 +25,9 @@ pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str
     for finding in
         findings.iter().filter(|finding| finding.file == file && !is_suppression_rule(finding.rule))
     {
-        let line = finding.span().map(|span| document.source().line_at(span.start));
+        // No line causes an old release, so that finding moves when a line is added above it.
+        let span = finding.span().filter(|_| finding.demands() != [MIN_CLIENT]);
+        let line = span.map(|span| document.source().line_at(span.start));
         let entry = line.and_then(|line| document.entry_on(line));
         let line = entry.map(|entry| document.first_joined_line(entry.line)).or(line);
 

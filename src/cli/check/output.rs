@@ -214,14 +214,15 @@ fn verdict<'a>(args: &CheckArgs, run: &'a Run, report: &'a Report) -> RunVerdict
             && releases.is_some_and(|releases| releases.overlaps(finding.clients))
     };
 
-    // Infos are shown if the user named their file or rule, if they fail the run, or if they explain why the summary
-    // says that a client fails to start.
+    // Infos are shown if the user named their file or rule, if they announce a requirement, if they fail the run, or if
+    // they explain why the summary says that a client fails to start.
     let shows_all = args.show_info || args.verbose || args.statistics || !args.select.is_empty();
     let is_shown = |finding: &&Finding| {
         let task = &run.tasks[finding.file];
         shows_all
             || finding.severity != Severity::Info
             || task.input.named
+            || finding.policy.is_unenforced
             || run.is_failed_by(finding)
             || stops_client(finding)
     };

@@ -137,7 +137,12 @@ mod tests {
             engine::{lint::PolicyStatus, simulate::Fault},
             kafka::{DeliveryGuarantee, Role},
         };
-        let statuses = [PolicyStatus::MeetsAsWritten, PolicyStatus::Unproved, PolicyStatus::Excepted];
+        let statuses = [
+            PolicyStatus::MeetsAsWritten,
+            PolicyStatus::Unproved,
+            PolicyStatus::Excepted,
+            PolicyStatus::NotEnforced,
+        ];
         let outcomes = [Outcome::RefusesToStart, Outcome::SilentlyDifferent, Outcome::Ignored];
         let names = (DeliveryGuarantee::ALL.map(DeliveryGuarantee::name).into_iter())
             .chain(Role::ALL.iter().map(|role| role.name()))

@@ -54,14 +54,17 @@ impl AllowedTimeouts {
 
         let mut ranges = vec![(i64::MIN, i64::MAX)];
         let mut demands = Vec::new();
-        for requirement in requirements.iter().filter(|requirement| applies_to(requirement, owner)) {
+        for requirement in requirements
+            .iter()
+            .filter(|requirement| !requirement.is_unenforced && applies_to(requirement, owner))
+        {
             let on_timeout = requirement
                 .settings
                 .iter()
                 .filter(|(key, _)| key.java_or_self() == key::TRANSACTION_TIMEOUT_MS);
             for (_, allowed) in on_timeout {
-                ranges =
-                    allowed_ranges(allowed).into_iter().flat_map(|range| intersect(&ranges, range)).collect();
+                let Some(allowed_ranges) = allowed_ranges(allowed) else { continue };
+                ranges = allowed_ranges.into_iter().flat_map(|range| intersect(&ranges, range)).collect();
                 demands
                     .push(format!("{} requires transaction.timeout.ms to be {allowed}", requirement.origin));
             }
@@ -79,12 +82,14 @@ fn applies_to(requirement: &Requirement, owner: &Participant) -> bool {
             || owner.configured.profile().is_none_or(|names| names.split(',').any(is_required)))
 }
 
-fn allowed_ranges(allowed: &ValueConstraint) -> Vec<(i64, i64)> {
+/// Returns `None` for a pattern, whose values cannot be listed.
+fn allowed_ranges(allowed: &ValueConstraint) -> Option<Vec<(i64, i64)>> {
     match allowed {
-        ValueConstraint::Range { min, max } => vec![(min.unwrap_or(i64::MIN), max.unwrap_or(i64::MAX))],
-        ValueConstraint::OneOf(values) => {
-            values.iter().filter_map(|value| value.trim().parse().ok()).map(|value| (value, value)).collect()
-        }
+        ValueConstraint::Range { min, max } => Some(vec![(min.unwrap_or(i64::MIN), max.unwrap_or(i64::MAX))]),
+        ValueConstraint::OneOf(values) => Some(
+            values.iter().filter_map(|value| value.trim().parse().ok()).map(|value| (value, value)).collect(),
+        ),
+        ValueConstraint::Pattern(..) => None,
     }
 }
 

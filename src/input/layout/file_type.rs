@@ -124,6 +124,12 @@ pub(crate) fn is_source_code(name: &str) -> bool {
     FileType::of(name) == FileType::SourceCode
 }
 
+/// Whether the file is in a programming language that cannot use the Java client.
+pub(crate) fn is_non_jvm_code(name: &str) -> bool {
+    const JVM: [&str; 8] = ["clj", "groovy", "java", "kt", "kts", "sc", "scala", "sql"];
+    is_source_code(name) && !JVM.contains(&extension(&name.to_ascii_lowercase()).0)
+}
+
 /// Whether the name, without template suffixes, belongs to a syntax with its own reader.
 pub(crate) fn has_dedicated_reader(name: &str) -> bool {
     let name = name.to_ascii_lowercase();

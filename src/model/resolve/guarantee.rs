@@ -173,16 +173,20 @@ impl ResolvedClient<'_> {
         if status.holds.is_some() {
             return Vec::new();
         }
-        let Some(client) = self.configured.layered() else { return Vec::new() };
 
         let status_key = [status.key.java_or_self()];
         let keys = guarantee.map_or(&status_key[..], |guarantee| guarantee.keys());
-        let decides = |line: &&Override| {
+        self.overrides_where(|line| {
             guarantee.is_some_and(|guarantee| line.removes.contains(&guarantee))
                 || keys.iter().any(|key| key.name() == line.key)
-        };
+        })
+    }
+
+    /// Returns the overrides that may reach this client and pass a test.
+    pub(crate) fn overrides_where(&self, decides: impl Fn(&Override) -> bool) -> Vec<&Override> {
+        let Some(client) = self.configured.layered() else { return Vec::new() };
         let is_in_scope = |line: &&Override| self.effective.open_reasons.contains(&line.reason.as_str());
-        client.overrides.iter().filter(is_in_scope).filter(decides).collect()
+        client.overrides.iter().filter(is_in_scope).filter(|line| decides(line)).collect()
     }
 
     /// Whether this client handles the application's records, rather than a framework's internal state.

@@ -43,7 +43,7 @@ impl From<PolicyStatus> for Tone {
             PolicyStatus::NotInScope => Self::Neutral,
             PolicyStatus::Meets => Self::Good,
             PolicyStatus::MeetsAsWritten => Self::Written,
-            PolicyStatus::Excepted | PolicyStatus::InBaseline => Self::Excepted,
+            PolicyStatus::NotEnforced | PolicyStatus::Excepted | PolicyStatus::InBaseline => Self::Excepted,
             PolicyStatus::Unproved => Self::Doubt,
             PolicyStatus::Fails => Self::Bad,
         }
@@ -54,6 +54,7 @@ pub(super) fn status_label(status: PolicyStatus) -> &'static str {
     match status {
         PolicyStatus::NotInScope => "not in scope",
         PolicyStatus::MeetsAsWritten => "meets as written",
+        PolicyStatus::NotEnforced => "not enforced",
         PolicyStatus::Unproved => "not proved",
         PolicyStatus::InBaseline => "in baseline",
         _ => status.name(),

@@ -34,13 +34,15 @@ struct TotalJson {
     meets_as_written: usize,
     fails: usize,
     unproved: usize,
+    /// The clients that miss only requirements with `enforce = false`.
+    not_enforced: usize,
     excepted: usize,
     not_in_scope: usize,
 }
 
 #[derive(Serialize, JsonSchema)]
 struct PolicyFindingJson<'a> {
-    /// `fails` or `unproved`.
+    /// `fails`, `unproved` or `not-enforced`.
     policy: &'static str,
     /// The path, followed by `:` and the line if there is one.
     location: &'a str,
@@ -94,9 +96,9 @@ struct ClientJson<'a> {
     not_read: Option<&'a str>,
     /// The guarantees that are true, proved or as written, only by a default of the assumed release.
     assumed: Vec<&'static str>,
-    /// `meets`, `meets-as-written`, `fails`, `unproved`, `excepted` or `not-in-scope`, in the worst of the row's environments.
+    /// `meets`, `meets-as-written`, `fails`, `unproved`, `not-enforced`, `excepted` or `not-in-scope`, in the worst of the row's environments.
     policy: &'static str,
-    /// The reasons for `fails` and `unproved`.
+    /// The reasons for `fails`, `unproved` and `not-enforced`.
     policy_findings: Vec<PolicyFindingJson<'a>>,
 }
 
@@ -117,6 +119,7 @@ impl<'a> GuaranteesJson<'a> {
             meets_as_written: total.count(PolicyStatus::MeetsAsWritten),
             fails: total.count(PolicyStatus::Fails),
             unproved: total.count(PolicyStatus::Unproved),
+            not_enforced: total.count(PolicyStatus::NotEnforced),
             excepted: total.count(PolicyStatus::Excepted) + total.count(PolicyStatus::InBaseline),
             not_in_scope: total.count(PolicyStatus::NotInScope),
         });

@@ -366,6 +366,7 @@ impl Total {
             (PolicyStatus::MeetsAsWritten, "more as written"),
             (PolicyStatus::Fails, "failing"),
             (PolicyStatus::Unproved, "not proved"),
+            (PolicyStatus::NotEnforced, "not enforced"),
             (PolicyStatus::InBaseline, "in the baseline"),
             (PolicyStatus::Excepted, "excepted"),
             (PolicyStatus::NotInScope, if is_subject { "more not in scope" } else { "not in scope" }),

@@ -113,6 +113,7 @@ fn headline(total: &Total) -> Headline {
         PolicyStatus::MeetsAsWritten,
         PolicyStatus::Fails,
         PolicyStatus::Unproved,
+        PolicyStatus::NotEnforced,
         PolicyStatus::InBaseline,
         PolicyStatus::Excepted,
     ];

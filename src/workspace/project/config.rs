@@ -10,9 +10,10 @@ use serde::{
 
 use super::{
     error::ProjectError,
-    gate::{NamedService, Require, ServedDirectory},
+    gate::{NamedService, ServedDirectory},
     pipeline::Pipeline,
     properties::Properties,
+    require_block::Require,
     spanned::Spanned,
 };
 use crate::{analysis::finding::Severity, base::source::Source, kafka::Role};

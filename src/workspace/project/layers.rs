@@ -67,7 +67,7 @@ pub struct Layer {
     /// Whether any `[[require]]` block has `profiles`.
     pub(super) requires_profiles: bool,
     /// The settings that its requirements and saved windows depend on, apart from those that decide guarantees.
-    pub(super) checked_keys: Vec<KeyId>,
+    pub(super) checked_keys: Vec<&'static str>,
     /// Whether any `[[require]]` block has `services`.
     requires_services: bool,
     /// The project of the directory above, if the file was discovered and is not a root.
@@ -336,10 +336,13 @@ impl Layer {
         let overrides = overrides.collect::<Result<_, _>>()?;
 
         let required = requirements.iter().flat_map(|(_, requirement)| &requirement.settings);
-        let mut checked_keys: Vec<_> = required.map(|(key, _)| *key).collect();
+        let of_serializers =
+            requirements.iter().flat_map(|(_, requirement)| &requirement.serializer_settings);
+        let mut checked_keys: Vec<_> =
+            required.map(|(key, _)| key.name()).chain(of_serializers.map(|(key, _)| key.name)).collect();
         let has_window = config.pipelines.iter().any(|pipeline| pipeline.value.transaction.is_some());
         if has_window {
-            checked_keys.extend(PAUSE_KEYS);
+            checked_keys.extend(PAUSE_KEYS.map(KeyId::name));
         }
 
         Ok(Self {

@@ -88,7 +88,7 @@ impl Project {
     /// Returns the settings that any requirement or saved window depends on, apart from those that decide guarantees.
     pub(crate) fn checked_keys(&self) -> Vec<&'static str> {
         let keys = self.enclosing_layers().flat_map(|(_, layer)| &layer.checked_keys);
-        sorted_unique(keys.map(|key| key.name()))
+        sorted_unique(keys.copied())
     }
 
     /// Returns the outermost enclosing project that has a requirement for `file` and does not exclude it.

@@ -101,7 +101,9 @@ impl Selection {
 
     /// Applies the configured severity to a finding.
     pub fn adjust(&self, finding: &mut Finding) {
-        if let Some((_, severity)) = self.severities.iter().find(|(id, _)| *id == finding.rule) {
+        if finding.policy.is_unenforced {
+            finding.severity = Severity::Info;
+        } else if let Some((_, severity)) = self.severities.iter().find(|(id, _)| *id == finding.rule) {
             finding.severity = *severity;
         } else if let Some((_, severity)) =
             self.former_severities.iter().find(|(former, _)| former.covers(finding))

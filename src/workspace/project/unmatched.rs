@@ -124,8 +124,8 @@ impl Layer {
         for ((block, (paths, requirement)), (files, services)) in
             self.config.require.iter().zip(&self.requirements).zip(selected)
         {
-            let mut report =
-                |at, message| unmatched.push(Unmatched { at, message, effect: Effect::MissesClients });
+            let effect = if requirement.is_unenforced { Effect::Harmless } else { Effect::MissesClients };
+            let mut report = |at, message| unmatched.push(Unmatched { at, message, effect });
 
             for name in &block.value.services {
                 if is_complete && !services.iter().any(|service| service.is(&name.value)) {

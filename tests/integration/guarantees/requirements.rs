@@ -141,7 +141,7 @@ fn invalid_requirements_are_rejected_with_their_location() {
         ),
         ("[[require]]\nsettings = { \"lingr.ms\" = 5 }", "did you mean `linger.ms`?"),
         ("[[require]]\nsettings = { \"ssl.key.password\" = \"x\" }", "is a secret"),
-        ("[[require]]\npaths = [\"a\"]", "`guarantees` or `settings` is missing"),
+        ("[[require]]\npaths = [\"a\"]", "`guarantees`, `settings` or `min-client` is missing"),
         ("[[require]]\nguarantee = []", "did you mean `guarantees`?"),
         ("[[requires]]\nguarantees = []", "did you mean `require`?"),
     ] {

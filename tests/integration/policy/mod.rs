@@ -2,6 +2,7 @@
 
 mod baseline_fields;
 mod ending_exceptions;
+mod required_checks;
 
 use crate::project::Project;
 

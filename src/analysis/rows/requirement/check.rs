@@ -9,10 +9,21 @@ use crate::{
     analysis::{
         finding::{ClientKey, Finding},
         rows::listing::{ResolvablePart, UNKNOWN_ROLE},
-        rule::{FileTarget, evaluation::Evaluation, options::Options, policy},
+        rule::{
+            FileTarget,
+            demands::MIN_CLIENT,
+            evaluation::{Evaluation, Proof},
+            options::Options,
+            policy,
+        },
+    },
+    base::{
+        sort::unique_in_order,
+        source::{FileSpan, Source},
+        version::{Family, VersionSet},
     },
     input::{
-        client::EvidenceLevel,
+        client::{Client, EvidenceLevel, LayerSetting},
         document::{Gap, GapKind},
     },
     kafka::DeliveryGuarantee,
@@ -37,6 +48,7 @@ pub(crate) fn check_requirements(
         for requirement in &part_requirements.requirements {
             if requirement.covers(part.input.client) {
                 check_part(&part, requirement, part_requirements, &mut findings, evaluation);
+                findings.extend(check_release(&part, requirement, part_requirements, evaluation));
             }
         }
 
@@ -131,6 +143,52 @@ fn check_part(
             }
         }
     });
+}
+
+/// Checks `min-client` once for all Java clients of a part, because they share their release.
+fn check_release(
+    part: &ResolvablePart<'_>,
+    requirement: &Requirement,
+    part_requirements: &PartRequirements,
+    evaluation: &mut Evaluation,
+) -> Option<Finding> {
+    let release = part_requirements.release.as_ref().filter(|_| requirement.min_client.is_some())?;
+    let mut clients = Vec::new();
+    let mut releases = VersionSet::NONE;
+    part.for_each_client(|_, client| {
+        let effective = &client.effective;
+        if effective.version.family() == Family::Java && effective.role.client().is_some() {
+            clients.push((part.key(Some(client)), effective.role));
+            releases = releases.union(VersionSet::one(effective.version));
+        }
+    });
+    let (keys, roles): (Vec<_>, Vec<_>) = unique_in_order(clients).into_iter().unzip();
+    if keys.is_empty() {
+        return None;
+    }
+
+    let at = place_of_client(part.input.client);
+    let overruled = part_requirements.overruled_for(requirement);
+    let Some(finding) = requirement.release_finding(release, overruled, (part.input.id, at), keys.clone())
+    else {
+        evaluation.demands.extend(keys.into_iter().map(|key| (key, MIN_CLIENT, Proof::Proved)));
+        return None;
+    };
+    Some(Finding { clients: releases, roles: unique_in_order(roles), ..finding })
+}
+
+/// Returns the call that creates a client, or else its first line outside the files that declared clients share. That is
+/// the same in every profile, so one exception covers them all.
+fn place_of_client(client: &Client) -> Option<FileSpan> {
+    let Some(layered) = client.layered() else {
+        return client.entries().next().map(|entry| entry.location());
+    };
+    let is_own = |source: &Source| {
+        client.declared().is_none_or(|declared| declared.own_files().any(|own| own.name() == source.name()))
+    };
+    let mut lines = layered.settings().filter_map(LayerSetting::location);
+    let first = lines.find(|at| layered.code.call.is_none() && is_own(at.source()));
+    first.map(|at| at.source().at(at.entry().span())).or_else(|| client.site())
 }
 
 /// Adds `new` to `findings`, or merges its release and client into an equal finding.

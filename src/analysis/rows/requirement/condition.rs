@@ -6,7 +6,7 @@ use crate::{
     analysis::rule::required_value::{PROCESSING_GUARANTEE, ValueConstraint},
     base::version::{Family, Version, VersionSet},
     input::client::{Correction, Host},
-    kafka::{DeliveryGuarantee, KeyId, Role, Value, family::property, key},
+    kafka::{DeliveryGuarantee, KeyId, Role, SerializerKey, Value, family::property, key},
     model::{
         effective::{Effective, StartupVerdict},
         resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
@@ -19,6 +19,7 @@ pub(super) enum RequiredCondition<'a> {
     Guarantee(DeliveryGuarantee),
     Setting(KeyId, &'a ValueConstraint),
     Processing(&'a ValueConstraint),
+    Serializer(SerializerKey, &'a ValueConstraint),
 }
 
 impl RequiredCondition<'_> {
@@ -28,7 +29,13 @@ impl RequiredCondition<'_> {
             Self::Guarantee(guarantee) => guarantee.name(),
             Self::Setting(key, _) => key.java_or_self().name(),
             Self::Processing(_) => PROCESSING_GUARANTEE,
+            Self::Serializer(key, _) => key.name,
         }
+    }
+
+    /// Whether the condition is about a setting that the client itself does not define.
+    pub(super) const fn is_foreign_setting(self) -> bool {
+        matches!(self, Self::Processing(_) | Self::Serializer(..))
     }
 
     pub(super) const fn guarantee(self) -> Option<DeliveryGuarantee> {
@@ -42,6 +49,7 @@ impl RequiredCondition<'_> {
                 role.client().is_some_and(|client| key.java_or_self().is_known_to(client))
             }
             Self::Processing(_) => role == Role::Streams,
+            Self::Serializer(key, _) => key.is_read_by(role),
         }
     }
 
@@ -63,13 +71,19 @@ impl RequiredCondition<'_> {
         match self {
             Self::Guarantee(guarantee) => guarantee.is_provided_by(client),
             Self::Setting(key, allowed) => allowed.check(key, client).1,
-            Self::Processing(_) => None,
+            Self::Processing(_) | Self::Serializer(..) => None,
         }
     }
 
     pub(super) fn evaluate(self, config: &ClientConfig<'_>, client: &ResolvedClient<'_>) -> GuaranteeStatus {
         match self {
             Self::Guarantee(guarantee) => client.guarantee_status(guarantee),
+            // Streams appends the name of a thread, which no setting changes.
+            Self::Setting(key::CLIENT_ID, allowed @ ValueConstraint::Pattern(..))
+                if config.role == Role::Streams =>
+            {
+                allowed.check_written(key::CLIENT_ID.name(), config, client)
+            }
             Self::Setting(key, allowed) => {
                 let (key, holds) = allowed.check(key, &client.effective);
                 let family = client.effective.version.family();
@@ -80,6 +94,7 @@ impl RequiredCondition<'_> {
                 status
             }
             Self::Processing(allowed) => allowed.check_processing(config, client),
+            Self::Serializer(key, allowed) => allowed.check_written(key.name, config, client),
         }
     }
 
@@ -111,7 +126,7 @@ impl RequiredCondition<'_> {
             ValueConstraint::OneOf(values) => {
                 values.iter().find_map(|value| Correction::sets(name, Some(value)))
             }
-            ValueConstraint::Range { .. } => None,
+            ValueConstraint::Range { .. } | ValueConstraint::Pattern(..) => None,
         };
         match self {
             Self::Guarantee(DeliveryGuarantee::ManualCommit) => {
@@ -129,7 +144,7 @@ impl RequiredCondition<'_> {
             Self::Guarantee(DeliveryGuarantee::Transactional) => {
                 Correction::sets(key::TRANSACTIONAL_ID.name(), None)
             }
-            Self::Guarantee(_) => None,
+            Self::Guarantee(_) | Self::Serializer(..) => None,
             Self::Setting(key, allowed) => {
                 let prefix = config.prefix(client.inner, &[client.effective.version]);
                 sets_one_of(&format!("{prefix}{}", key.name()), allowed)
@@ -150,7 +165,7 @@ impl RequiredCondition<'_> {
                     _ => Vec::new(),
                 }
             }
-            Self::Processing(_) => Vec::new(),
+            Self::Processing(_) | Self::Serializer(..) => Vec::new(),
         }
     }
 }
@@ -161,6 +176,7 @@ impl fmt::Display for RequiredCondition<'_> {
             Self::Guarantee(guarantee) => write!(f, "`{}`", guarantee.name()),
             Self::Setting(key, allowed) => write!(f, "{} to be {allowed}", key.name()),
             Self::Processing(allowed) => write!(f, "{PROCESSING_GUARANTEE} to be {allowed}"),
+            Self::Serializer(key, allowed) => write!(f, "{} to be {allowed}", key.name),
         }
     }
 }

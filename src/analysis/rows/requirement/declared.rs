@@ -5,23 +5,23 @@ use std::sync::Arc;
 use super::condition::RequiredCondition;
 use crate::{
     analysis::{
-        finding::{ClientKey, Edit, FileId, Finding, Shortfall},
+        finding::{ClientKey, Edit, FileId, Finding, PolicyFacts, Shortfall},
         rule::{
             definition::{Argument, FileRule, Variant},
             engine_finding::engine_finding,
             message::Details,
             policy,
-            required_value::ValueConstraint,
+            required_value::{PROCESSING_GUARANTEE, ValueConstraint},
         },
     },
-    base::source::FileSpan,
+    base::{source::FileSpan, version::Version},
     input::{
         client::{Client, LayeredClient},
         config_source::is_application_file,
         document::{Gap, GapKind, NamedEnvironment, ServiceName},
         layout::stage_suffix,
     },
-    kafka::{DeliveryGuarantee, KeyId, Role},
+    kafka::{DeliveryGuarantee, KeyId, Role, SerializerKey},
     model::effective::Effective,
 };
 
@@ -42,6 +42,13 @@ pub(crate) struct Requirement {
     pub(crate) settings: Vec<(KeyId, ValueConstraint)>,
     /// The values of `processing.guarantee` that Streams applications may have.
     pub(crate) processing: Option<ValueConstraint>,
+    pub(crate) serializer_settings: Vec<(SerializerKey, ValueConstraint)>,
+    /// The oldest release that Java clients may use.
+    pub(crate) min_client: Option<Version>,
+    /// The team's text for each finding.
+    pub(crate) message: Option<Arc<str>>,
+    /// Whether the findings only announce the requirement.
+    pub(crate) is_unenforced: bool,
     /// Whether the written answer is enough, so that outside sources need not be ruled out.
     pub(crate) accepts_written: bool,
 }
@@ -71,6 +78,30 @@ impl Requirement {
             .map(RequiredCondition::Guarantee)
             .chain(settings)
             .chain(self.processing.iter().map(RequiredCondition::Processing))
+            .chain(
+                self.serializer_settings
+                    .iter()
+                    .map(|(key, allowed)| RequiredCondition::Serializer(*key, allowed)),
+            )
+    }
+
+    /// Returns each required setting by its name.
+    pub(crate) fn named_settings(&self) -> impl Iterator<Item = (&'static str, &ValueConstraint)> {
+        let settings = self.settings.iter().map(|(key, allowed)| (key.name(), allowed));
+        let processing = self.processing.iter().map(|allowed| (PROCESSING_GUARANTEE, allowed));
+        settings
+            .chain(processing)
+            .chain(self.serializer_settings.iter().map(|(key, allowed)| (key.name, allowed)))
+    }
+
+    /// Adds the facts that every finding of this requirement has.
+    pub(super) fn complete(&self, finding: Finding, shortfall: Shortfall) -> Finding {
+        let policy = PolicyFacts {
+            team_message: self.message.clone(),
+            is_unenforced: self.is_unenforced,
+            ended_exception: None,
+        };
+        Finding { shortfall: Some(Box::new(shortfall)), policy, ..finding }
     }
 
     /// Returns the requirement without its `services`, for a client that overrides one of them under another name.
@@ -179,7 +210,7 @@ impl Requirement {
         let shortfall =
             Shortfall { clients: Vec::from_iter(client), ..Shortfall::of_requirement(demands, &details) };
         let finding = engine_finding(FileRule::RequirementNotProved, file, at, &details);
-        Some(Finding { shortfall: Some(Box::new(shortfall)), ..finding })
+        Some(self.complete(finding, shortfall))
     }
 
     pub(super) fn message_details(&self, condition: String, role: &str, reason: &str) -> Details {

@@ -6,6 +6,7 @@ use super::{
     condition::RequiredCondition,
     declared::Requirement,
     help,
+    release::ClientRelease,
     remedy::{explicit_setting, find_remedy},
 };
 use crate::{
@@ -16,7 +17,6 @@ use crate::{
             definition::{Argument, FileRule, Variant},
             engine_finding::engine_finding,
             evaluation::Proof,
-            required_value::PROCESSING_GUARANTEE,
         },
     },
     base::version::{Version, VersionSet},
@@ -31,6 +31,8 @@ pub(crate) struct PartRequirements {
     pub(crate) is_release_guessed: bool,
     /// Whether the release is a guess because the build names one that is newer than all known releases.
     pub(crate) is_release_newer: bool,
+    /// The part's release of the Java client, if a requirement has a minimum.
+    pub(crate) release: Option<ClientRelease>,
     /// Whether the part only says how the clients of other rows connect.
     pub(crate) is_mention: bool,
     /// The releases that a nested `client` replaces, and the inherited requirements that must hold on them too.
@@ -39,7 +41,7 @@ pub(crate) struct PartRequirements {
 
 impl PartRequirements {
     /// Returns the replaced releases on which `requirement` must hold too.
-    fn overruled_for(&self, requirement: &Requirement) -> VersionSet {
+    pub(super) fn overruled_for(&self, requirement: &Requirement) -> VersionSet {
         let overruled = self
             .overruled
             .as_ref()
@@ -184,7 +186,12 @@ impl DemandCheck<'_> {
         subject: Subject<'_, '_, '_>,
         part: &ResolvablePart<'_>,
     ) -> Vec<Finding> {
-        let overrides = subject.1.deciding_overrides(self.condition.guarantee(), &unmet.status);
+        let overrides = match self.condition {
+            RequiredCondition::Serializer(key, _) => {
+                subject.1.overrides_where(|line| unmet.status.holds.is_none() && line.key == key.name)
+            }
+            _ => subject.1.deciding_overrides(self.condition.guarantee(), &unmet.status),
+        };
         if overrides.is_empty() {
             return vec![self.finding(unmet, subject, part)];
         }
@@ -223,11 +230,7 @@ impl DemandCheck<'_> {
         let file = part.input.id;
         let role = client.effective.role;
         let caveat = self.caveat(client);
-        let name = if matches!(condition, RequiredCondition::Processing(_)) {
-            PROCESSING_GUARANTEE
-        } else {
-            key.name()
-        };
+        let name = if condition.is_foreign_setting() { condition.demand() } else { key.name() };
 
         // Name the role only for a guarantee, so that a setting shared by all roles of a file gives one finding.
         let noun = if matches!(condition, RequiredCondition::Guarantee(_)) { role.name() } else { "client" };
@@ -276,6 +279,6 @@ impl DemandCheck<'_> {
             clients: vec![part.key(Some(client))],
             ..facts.caused_by(key, client.effective.setting(key), caveat.is_some())
         };
-        Finding { shortfall: Some(Box::new(shortfall)), ..finding }
+        requirement.complete(finding, shortfall)
     }
 }

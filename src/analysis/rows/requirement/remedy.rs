@@ -5,7 +5,6 @@ use crate::{
     analysis::{
         finding::{Edit, FileId},
         rows::required_edit,
-        rule::required_value::PROCESSING_GUARANTEE,
     },
     base::text::join_or,
     input::document::{Because, NewEntry},
@@ -163,14 +162,10 @@ fn remedy_for_client(
     let family = effective.version.family();
 
     match condition {
-        RequiredCondition::Processing(allowed) => {
-            let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
-            let line = required_edit::assignment(
-                configured,
-                entry,
-                PROCESSING_GUARANTEE,
-                &allowed.nearest_value(None)?,
-            );
+        RequiredCondition::Processing(allowed) | RequiredCondition::Serializer(_, allowed) => {
+            let name = condition.demand();
+            let entry = condition.evaluate(config, client).entry.map(|entry| configured.entry(entry));
+            let line = required_edit::assignment(configured, entry, name, &allowed.nearest_value(None)?);
             Some(Remedy::without_edits(line))
         }
         RequiredCondition::Guarantee(DeliveryGuarantee::Transactional) => {

@@ -78,6 +78,9 @@ impl FindingSettings {
 
     /// Returns the lowest severity with which a finding fails the run, or `None` if it never does.
     pub(crate) fn threshold(&self, finding: &Finding) -> Option<Severity> {
+        if finding.policy.is_unenforced {
+            return None;
+        }
         self.deciding(finding).into_iter().filter_map(|owner| owner.threshold(finding)).min()
     }
 

@@ -23,6 +23,8 @@ pub(crate) enum PolicyStatus {
     Meets,
     /// It meets a requirement only if its outside sources set nothing.
     MeetsAsWritten,
+    /// It misses only requirements that say `enforce = false`.
+    NotEnforced,
     /// A comment or `ackward.toml` hides all of its findings.
     Excepted,
     /// A baseline hides one of its findings, perhaps without anyone's approval. JSON and CSV call this `excepted` too.
@@ -44,6 +46,7 @@ impl PolicyStatus {
     /// Returns the status that a reported finding gives its clients, if it is about a requirement.
     pub(crate) fn of_finding(finding: &Finding) -> Option<Self> {
         match finding.rule {
+            _ if finding.policy.is_unenforced => Some(Self::NotEnforced),
             rule_id::REQUIREMENT_NOT_MET => Some(Self::Fails),
             rule_id::REQUIREMENT_NOT_PROVED => Some(Self::Unproved),
             _ => None,
@@ -87,6 +90,7 @@ impl Compliance {
                     Proof::Proved | Proof::AsWritten => PolicyStatus::Unproved,
                     // If the report has the finding, the finding's status replaces this one.
                     Proof::Missing => PolicyStatus::Excepted,
+                    Proof::Unenforced => PolicyStatus::NotEnforced,
                 };
                 let standing = clients.entry(key).or_default();
                 standing.status = standing.status.max(status);

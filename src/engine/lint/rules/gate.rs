@@ -15,8 +15,8 @@ use crate::{
     analysis::{
         finding::{ClientId, ClientKey, FileId, Finding},
         rows::{
-            ListedClient, PartRequirements, Requirement, RowDetail, assumed_guarantees, check_requirements,
-            list_clients, merge_branches,
+            ClientRelease, ListedClient, PartRequirements, Requirement, RowDetail, assumed_guarantees,
+            check_requirements, list_clients, merge_branches,
         },
         rule::{
             Evaluation, Proof,
@@ -25,7 +25,10 @@ use crate::{
             message::Details,
         },
     },
-    base::{source::normalize_path, version::VersionSet},
+    base::{
+        source::normalize_path,
+        version::{Family, VersionSet},
+    },
     engine::lint::{
         load::{
             identity_alone::identities_alone,
@@ -38,14 +41,16 @@ use crate::{
         },
         parallel,
         request::{
-            applied::is_complete_for_requirements, lookup::Lookup, options::Purpose,
+            applied::{ReleaseOrigin, ReleaseSelection, is_complete_for_requirements},
+            lookup::Lookup,
+            options::Purpose,
             rendering::renders::RenderedFile,
         },
     },
     input::{
         client::{Client, EvidenceLevel},
         document::{ClientIdentity, Gap, ServiceName},
-        layout::MAIN_RESOURCES,
+        layout::{MAIN_RESOURCES, is_non_jvm_code},
     },
 };
 
@@ -77,7 +82,11 @@ pub(crate) fn check_requirements_and_gaps(
         let parts = file.parsed.parts().iter().enumerate().filter(|_| file.is_checked());
         let asked = parts.filter_map(|(part, client)| {
             let mut requirements = by_part.get(part).into_iter().flat_map(|part| &part.requirements);
-            let needs_proof = || fails_on_gaps || requirements.any(|requirement| requirement.covers(client));
+            let needs_proof = || {
+                fails_on_gaps
+                    || requirements
+                        .any(|requirement| !requirement.is_unenforced && requirement.covers(client))
+            };
             ask_for_order(ClientId { file: id, part }, inventory, needs_proof)
         });
         asked.collect()
@@ -102,6 +111,16 @@ pub(crate) fn check_requirements_and_gaps(
         };
         let requirements = select_requirements(file, file.parsed.whole(), identity, inventory, lookup);
         findings.extend(requirements.iter().filter_map(not_read));
+
+        // The release of a client is known even if its settings are not.
+        if !is_non_jvm_code(file.parsed.source().file_name())
+            && let Some(release) = release_to_check(file, file.parsed.whole(), &requirements)
+        {
+            findings.extend(requirements.iter().filter_map(|requirement| {
+                let clients = vec![unread_key(file, gap)];
+                requirement.release_finding(&release, VersionSet::NONE, (id, place_of(gap)), clients)
+            }));
+        }
     }
     if fails_on_gaps {
         for gap in gaps_outside_tests(file) {
@@ -154,6 +173,7 @@ fn part_requirements(
 
     let is_release_guessed = !requirements.is_empty() && applied.is_release_guessed(part);
     PartRequirements {
+        release: release_to_check(file, part, &requirements),
         requirements,
         is_release_guessed,
         is_release_newer: is_release_guessed && applied.is_release_newer(part),
@@ -162,15 +182,44 @@ fn part_requirements(
     }
 }
 
+/// Returns what is known about the release of a Java client, if one of its `requirements` has a minimum.
+fn release_to_check(
+    file: &LoadedFile,
+    part: &Client,
+    requirements: &[Arc<Requirement>],
+) -> Option<ClientRelease> {
+    if part.family() != Family::Java
+        || requirements.iter().all(|requirement| requirement.min_client.is_none())
+    {
+        return None;
+    }
+    let applied = &file.task.applied;
+    let ReleaseSelection { clients, because, from } = applied.releases_for(part);
+    Some(match from {
+        ReleaseOrigin::Unclear if applied.is_release_newer(part) => ClientRelease::Newer,
+        ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => ClientRelease::Assumed,
+        ReleaseOrigin::TooOld => ClientRelease::TooOld(because),
+        // A partial version is checked as its newest patch, but may mean any.
+        _ => {
+            let patches = applied.partial.iter().filter(|patches| clients.contains(patches.read_as));
+            ClientRelease::Among(patches.fold(clients, |all, patches| all.union(patches.others)), because)
+        }
+    })
+}
+
 /// Adds the demands that the clients of `file` fall short of to `evaluation`.
 fn record_shortfalls(file: &LoadedFile, findings: &[Finding], evaluation: &mut Evaluation) {
     let is_excluded = file.interest == Interest::Excluded;
-    for facts in findings.iter().filter_map(|finding| finding.shortfall.as_ref()) {
-        for client in &facts.clients {
+    for finding in findings {
+        let proof = if finding.policy.is_unenforced { Proof::Unenforced } else { Proof::Missing };
+        for client in finding.clients_falling_short() {
             evaluation
                 .demands
-                .extend(facts.demands().iter().map(|demand| (client.clone(), *demand, Proof::Missing)));
-            if is_excluded && let ClientKey::Read { path, part, role, inner } = client {
+                .extend(finding.demands().iter().map(|demand| (client.clone(), *demand, proof)));
+            if is_excluded
+                && proof == Proof::Missing
+                && let ClientKey::Read { path, part, role, inner } = client
+            {
                 let id = file.parts()[*part].identity().id(Some(*role), inner.clone());
                 evaluation.excluded.push((id, path.clone()));
             }

@@ -9,10 +9,10 @@ use crate::{
     analysis::finding::Severity,
     analysis::rows::Requirement,
     analysis::rule::{
-        PROCESSING_GUARANTEE, Rule, ValueConstraint, definition::FileRule, former_ids::FormerId,
+        Rule, ValueConstraint, definition::FileRule, demands::MIN_CLIENT, former_ids::FormerId,
     },
     base::text::{and_more, join_and},
-    base::version::Family,
+    base::version::{Family, Version},
     input::declared::DeclaredBlock,
     input::document::ServiceName,
     kafka::{DeliveryGuarantee, Role},
@@ -104,22 +104,33 @@ impl GovernedFile<'_> {
         Some(format!("a changed `role` removes the {role} client from {place}"))
     }
 
-    /// Returns the file's requirements. If its service is unknown, `keeps_undecided` says whether those for
+    /// Returns the file's enforced requirements. If its service is unknown, `keeps_undecided` says whether those for
     /// named services are included.
     fn requirements(self, keeps_undecided: bool) -> Vec<Arc<Requirement>> {
         let mut requirements = self.project.requirements_of(self.path, self.service);
         if self.service.is_none() && !keeps_undecided {
             requirements.retain(|requirement| requirement.services.is_empty());
         }
+        requirements.retain(|requirement| !requirement.is_unenforced);
         requirements
     }
 
     fn dropped_demands(self, before: Self) -> Vec<String> {
         let current = self.requirements(true);
+        let mut announced = self.project.requirements_of(self.path, self.service);
+        announced.retain(|requirement| requirement.is_unenforced);
+
         let mut dropped = Vec::new();
         for old in before.requirements(false) {
             for demand in Demand::all_of(&old) {
                 let kept: Vec<_> = current.iter().filter(|new| demand.follows_from(new)).collect();
+                if kept.is_empty() && announced.iter().any(|new| demand.follows_from(new)) {
+                    dropped.push(format!("`{}` is no longer enforced", demand.name()));
+                    continue;
+                }
+                if old.message.is_some() && !kept.is_empty() && kept.iter().all(|new| new.message.is_none()) {
+                    dropped.push(format!("`{}` no longer has a `message`", demand.name()));
+                }
                 if !old.accepts_written && !kept.is_empty() && kept.iter().all(|new| new.accepts_written) {
                     dropped.push(demand.describe_removal() + " with proof, but only as written");
                     continue;
@@ -154,6 +165,8 @@ impl GovernedFile<'_> {
 #[derive(Clone, Copy)]
 enum Demand<'a> {
     Guarantee(DeliveryGuarantee),
+    Release(Version),
+    /// A list of values, or a pattern.
     OneOf(&'static str, &'a ValueConstraint),
     AtLeast(&'static str, i64),
     AtMost(&'static str, i64),
@@ -161,15 +174,16 @@ enum Demand<'a> {
 
 impl<'a> Demand<'a> {
     fn all_of(requirement: &'a Requirement) -> impl Iterator<Item = Self> {
-        let settings = requirement.settings.iter().map(|(key, allowed)| (key.name(), allowed));
-        let processing = requirement.processing.iter().map(|allowed| (PROCESSING_GUARANTEE, allowed));
-        let settings = settings.chain(processing).flat_map(|(key, allowed)| match allowed {
-            ValueConstraint::OneOf(_) => [Some(Self::OneOf(key, allowed)), None],
+        let settings = requirement.named_settings().flat_map(|(key, allowed)| match allowed {
+            ValueConstraint::OneOf(_) | ValueConstraint::Pattern(..) => {
+                [Some(Self::OneOf(key, allowed)), None]
+            }
             ValueConstraint::Range { min, max } => {
                 [min.map(|min| Self::AtLeast(key, min)), max.map(|max| Self::AtMost(key, max))]
             }
         });
-        requirement.guarantees.iter().copied().map(Self::Guarantee).chain(settings.flatten())
+        let guarantees = requirement.guarantees.iter().copied().map(Self::Guarantee);
+        guarantees.chain(requirement.min_client.map(Self::Release)).chain(settings.flatten())
     }
 
     /// Whether every client that meets `requirement` also meets this demand.
@@ -181,6 +195,12 @@ impl<'a> Demand<'a> {
                 Demand::Guarantee(Idempotent | Transactional),
             ) => true,
             (Self::Guarantee(old), Demand::Guarantee(new)) => old == new,
+            (Self::Release(old), Demand::Release(new)) => new >= old,
+            // Whether one pattern includes another is not decided, so any edit counts.
+            (
+                Self::OneOf(key, ValueConstraint::Pattern(old, _)),
+                Demand::OneOf(other, ValueConstraint::Pattern(new, _)),
+            ) => key == other && old == new,
             (Self::AtLeast(key, old), Demand::AtLeast(other, new)) => key == other && new >= old,
             (Self::AtMost(key, old), Demand::AtMost(other, new)) => key == other && new <= old,
             (_, Demand::OneOf(key, ValueConstraint::OneOf(values))) => {
@@ -193,21 +213,32 @@ impl<'a> Demand<'a> {
     fn is_met_by(self, key: &'static str, value: &str) -> bool {
         let number = value.parse::<i64>().ok();
         match self {
-            Self::Guarantee(_) => false,
+            Self::Guarantee(_) | Self::Release(_) => false,
             Self::OneOf(demanded, allowed) => demanded == key && allowed.contains(key, value, Family::Java),
             Self::AtLeast(demanded, min) => demanded == key && number.is_some_and(|number| number >= min),
             Self::AtMost(demanded, max) => demanded == key && number.is_some_and(|number| number <= max),
         }
     }
 
+    fn name(self) -> &'static str {
+        match self {
+            Self::Guarantee(guarantee) => guarantee.name(),
+            Self::Release(_) => MIN_CLIENT,
+            Self::OneOf(key, _) | Self::AtLeast(key, _) | Self::AtMost(key, _) => key,
+        }
+    }
+
     fn describe_removal(self) -> String {
-        let (name, values) = match self {
-            Self::Guarantee(guarantee) => (guarantee.name(), String::new()),
-            Self::OneOf(key, allowed) => (key, format!(" to be {allowed}")),
-            Self::AtLeast(key, min) => (key, format!(" to be at least {min}")),
-            Self::AtMost(key, max) => (key, format!(" to be at most {max}")),
+        let values = match self {
+            Self::Guarantee(_) => String::new(),
+            Self::Release(minimum) => {
+                return format!("kafka-clients {minimum} or later is no longer required");
+            }
+            Self::OneOf(_, allowed) => format!(" to be {allowed}"),
+            Self::AtLeast(_, min) => format!(" to be at least {min}"),
+            Self::AtMost(_, max) => format!(" to be at most {max}"),
         };
-        format!("`{name}` is no longer required{values}")
+        format!("`{}` is no longer required{values}", self.name())
     }
 }
 

@@ -7,7 +7,7 @@ use crate::{
         document::UNKNOWN,
         evidence::{Weakening, literal},
     },
-    kafka::{DeliveryGuarantee, KeyId, Role},
+    kafka::{DeliveryGuarantee, KeyId, Role, SerializerKey},
     model::{
         effective::{Effective, StartupVerdict},
         resolve::ClientConfig,
@@ -67,6 +67,12 @@ impl Effect {
                 let prefix = config.prefix(before.inner, &[version]);
                 let setting =
                     (key.map_or(change.key.into(), |key| format!("{prefix}{}", key.name())), value.clone());
+                // A serializer's key is not among the client's effective values.
+                if SerializerKey::named(change.key).is_some_and(|key| key.is_read_by(role)) {
+                    let written = config.settings.last_setting(change.key);
+                    effect.changes_value |= written.is_none_or(|(written, _)| written.trim() != value);
+                }
+
                 let added = [earlier, std::slice::from_ref(&setting)].concat();
                 for after in
                     config.with_changes(&added, &[], &prefix).resolve_known_settings(before.inner, version)
