@@ -109,7 +109,7 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     let style = terminal.style;
     format.write(EffectiveReport { clients: resolved, keys }, style, terminal.out())?;
 
-    note_releases(read.iter().map(|(task, parsed)| task.applied.releases_for_file(parsed)), terminal);
+    note_releases(read.iter().map(|(task, parsed)| task.applied.releases_to_note(parsed)), terminal);
     Ok(if reading.failed { Status::Failed } else { Status::Clean })
 }
 

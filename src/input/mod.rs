@@ -23,6 +23,7 @@ pub(crate) mod layout;
 pub(crate) mod librdkafka;
 pub(crate) mod log;
 pub(crate) mod micronaut;
+pub(crate) mod named_values;
 pub(crate) mod overlays;
 pub(crate) mod ownership;
 pub mod properties;

@@ -27,7 +27,7 @@ pub(crate) use self::detect::is_unnamed_yaml;
 pub(crate) use self::nested_insert::insert_nested;
 pub(crate) use self::properties::{Leaf, Shape, read_expanded_properties, read_properties};
 pub(crate) use self::template::TemplateAction;
-pub(crate) use self::tree::{inspect, inspect_template};
+pub(crate) use self::tree::{inspect, inspect_or_explain, inspect_template};
 
 /// Whether the contents start like a Kubernetes resource printed by `kubectl`. Used for files whose name does
 /// not identify them as YAML.

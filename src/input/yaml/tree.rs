@@ -79,6 +79,24 @@ pub(crate) fn inspect<T>(source: &Source, read: impl FnOnce(&[Node<'_>], &MergeT
         .ok()?
 }
 
+/// Calls `read` with the documents of a YAML file, or of a template with its actions masked. Fails with the offset and the
+/// cause of an error.
+pub(crate) fn inspect_or_explain(
+    source: &Source,
+    mut read: impl FnMut(&[Node<'_>]),
+) -> Result<(), (usize, String)> {
+    if is_template(&source.as_utf8(MAX_OFFSET).0) {
+        inspect_template(source, read);
+        return Ok(());
+    }
+    let result = with_tree(source, |_, parsed| {
+        let error = parsed.invalid_byte.as_ref().or(parsed.first_error.as_ref());
+        read(&parsed.documents);
+        error.map_or(Ok(()), |(span, cause)| Err((span.start, cause.clone())))
+    });
+    result.unwrap_or_else(|_| Err((0, "the file is too large or too deeply nested".into())))
+}
+
 impl ParsedYaml<'_> {
     /// Returns the error that would make the loading program reject the file, if any.
     pub(super) fn syntax_error(&self) -> Option<SyntaxProblem> {

@@ -9,6 +9,7 @@ use serde::{
 };
 
 use super::{
+    client_from::ClientFrom,
     error::ProjectError,
     gate::{NamedService, ServedDirectory},
     pipeline::Pipeline,
@@ -65,6 +66,8 @@ pub struct Config {
     pub pipelines: Vec<Spanned<Pipeline>>,
     /// Report only findings that are not in this baseline. The path is relative to this file.
     pub(super) baseline: Option<PathBuf>,
+    /// The file and key where each service names its release. That comes before `client`, and takes the same values.
+    pub(super) client_from: Option<Spanned<ClientFrom>>,
     /// The files of the project that a Spring Cloud Config server serves.
     pub(super) config_server: Option<ServedDirectory>,
     /// Report each file or client that could not be checked as an error of the rule `not-checked`.

@@ -138,7 +138,7 @@ impl Assignment {
             | (["root"], "true")
             | (["fail-on"], "error" | "never") => Some(DeclarationKind::Exception),
             (
-                ["client" | "role" | "config-server" | "properties", ..]
+                ["client" | "client-from" | "role" | "config-server" | "properties", ..]
                 | ["service", "env" | "images" | "values", ..]
                 | ["pipeline", "client" | "broker-version" | "broker-set" | "transaction", ..],
                 _,

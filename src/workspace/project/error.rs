@@ -55,7 +55,7 @@ pub(super) fn reword_toml_error(message: &str) -> String {
         return format!("`{name}` is missing");
     }
     // A line that is appended to the file belongs to its last table.
-    if first.starts_with("unknown field") && matches!(name, "baseline" | "client") {
+    if first.starts_with("unknown field") && matches!(name, "baseline" | "client" | "client-from") {
         return format!("unknown key `{name}` in this table; move it above the first table");
     }
 

@@ -232,11 +232,12 @@ impl Project {
         self.layers.iter().find_map(|layer| layer.baseline.as_deref())
     }
 
-    /// Whether overrides, pipelines or inherited requirements can give files in the same directory different settings.
+    /// Whether overrides, pipelines, services or inherited requirements can give files in the same directory different settings.
     pub fn has_overrides(&self) -> bool {
         self.enclosing_layers()
             .any(|(_, layer)| !layer.config.overrides.is_empty() || !layer.config.pipelines.is_empty())
             || self.inherits_requirements()
+            || self.client_from().is_some_and(|(from, _)| from.is_by_service())
     }
 
     /// Returns the indexes of the overrides and the pipelines for `file`, in each configuration file that may apply to it.
@@ -249,11 +250,14 @@ impl Project {
         blocks
     }
 
-    /// Whether a block can get a warning that only a check of all clients finds: a pipeline, declared files, or a
-    /// requirement for some profiles.
+    /// Whether a block can get a warning that only a check of all clients finds: a pipeline, declared files, a
+    /// requirement for some profiles, or `client-from`.
     pub(crate) fn has_blocks_that_need_all_clients(&self) -> bool {
         self.enclosing_layers().any(|(_, layer)| {
-            !layer.config.pipelines.is_empty() || !layer.properties.is_empty() || layer.requires_profiles
+            !layer.config.pipelines.is_empty()
+                || !layer.properties.is_empty()
+                || layer.requires_profiles
+                || layer.client_from().is_some()
         })
     }
 }
@@ -292,6 +296,8 @@ impl Layer {
         let mut config = Config::parse(&source)?;
         let directory = path.parent().unwrap_or(working_dir).to_owned();
         let exclude = Globs::new(&directory, &config.exclude, &source)?;
+
+        config.client_from.iter().try_for_each(|from| from.value.validate(&source))?;
 
         let case = DiskCase::default();
         let pipeline_files = config.pipelines.iter_mut().flat_map(|pipeline| pipeline.value.files_mut());

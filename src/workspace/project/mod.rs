@@ -1,5 +1,6 @@
 //! Loads `ackward.toml` with its pipelines, and resolves the settings that apply to each file.
 
+mod client_from;
 mod client_settings;
 pub mod config;
 #[cfg(feature = "system")]
@@ -26,6 +27,7 @@ pub(crate) mod spelling;
 pub(crate) mod unmatched;
 mod weakening;
 
+pub(crate) use client_from::ClientFrom;
 #[cfg(feature = "system")]
 pub(crate) use config::MISNAMED_FILE;
 pub use config::{Config, FILE_NAME, FailOn};

@@ -20,6 +20,8 @@ pub struct Settings {
     pub client: Sourced<String>,
     /// Whether a flag, an override or a pipeline sets `client`. The release of a build or an image then does not count.
     pub(crate) is_client_exact: bool,
+    /// If `client-from` gave the release, the `client` that it replaces.
+    pub(crate) replaced_client: Option<Sourced<String>>,
     /// The file's role, or `None` to detect it from the content.
     pub role: Sourced<Option<Role>>,
     /// Whether the file is its client's complete configuration.
@@ -103,6 +105,7 @@ impl Default for Settings {
         Self {
             client: Sourced::default("auto".into()),
             is_client_exact: false,
+            replaced_client: None,
             role: Sourced::default(None),
             complete: Sourced::default(false),
             fail_on: Sourced::default(FailOn::default()),
@@ -164,6 +167,14 @@ impl Project {
 }
 
 impl Settings {
+    /// Takes the release from a service's own file. `None` restores `client`.
+    pub(crate) fn set_service_release(&mut self, release: Option<Sourced<String>>) {
+        if let Some(client) = self.replaced_client.take() {
+            self.client = client;
+        }
+        self.replaced_client = release.map(|release| std::mem::replace(&mut self.client, release));
+    }
+
     /// Whether a pipeline gives the file its role, rather than a flag or an override.
     pub(crate) fn has_role_from_pipeline(&self) -> bool {
         self.pipelines.iter().any(|pipeline| pipeline.by == self.role.by)

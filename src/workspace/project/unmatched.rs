@@ -62,6 +62,7 @@ impl Layer {
             .chain(self.config.properties.iter().map(|block| &block.value.files.value))
             .flatten()
             .map(Spanned::source_span)
+            .chain(self.config.client_from.as_ref().map(Spanned::source_span))
             .collect()
     }
 

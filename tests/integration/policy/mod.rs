@@ -3,6 +3,7 @@
 mod baseline_fields;
 mod ending_exceptions;
 mod required_checks;
+mod service_release;
 
 use crate::project::Project;
 

@@ -189,6 +189,11 @@ impl<'a> History<'a> {
             for config in changed.iter().filter(|path| path.ends_with(FILE_NAME)).filter(is_deleted) {
                 files.insert(config, "");
             }
+            for path in
+                changed.iter().filter(|path| self.request.lookup.directory_released_by(path).is_some())
+            {
+                files.insert(path, now.read(path).unwrap_or_default());
+            }
             uses_current_config = true;
             checked = self.check_files(files, &paths, &changed);
         }

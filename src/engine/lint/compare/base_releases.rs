@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use crate::{
     base::{
+        sort::sorted_unique,
         source::{Source, normalize_path},
         vfs::{Disk, FileSystem, Memory},
     },
@@ -14,11 +15,15 @@ use crate::{
             files::Input,
             lookup::Lookup,
             pipelines::absolute_path,
+            release_clues::ReleaseClues,
             scope::{Overrides, Scope},
             task::Task,
         },
     },
-    input::{client::ParsedFile, reader::read},
+    input::{
+        client::{Client, ParsedFile},
+        reader::read,
+    },
     workspace::git::{Revision, Snapshot, WorkTree},
 };
 
@@ -73,7 +78,16 @@ impl BaseReleases {
         let now = absolute_path(&task.input, &self.working_dir);
         let previous = self.renamed.get(&now).unwrap_or(&now);
         let input = Input { shown: previous.to_string_lossy().into_owned(), ..task.input.clone() };
-        let applied = self.lookup.settings_for(&input, &mut NoNotices)?;
+        let mut applied = self.lookup.settings_for(&input, &mut NoNotices)?;
+        if applied.has_release_by_service() {
+            let identities = parsed.clients().iter().map(Client::identity);
+            let services =
+                identities.map(|identity| identity.is_service_named.then(|| identity.service_name().short));
+            if let [service] = sorted_unique(services)[..] {
+                let (applied, clues) = (Arc::make_mut(&mut applied), ReleaseClues::default());
+                self.lookup.apply_service_release(applied, &[previous], service, &clues, &mut NoNotices)?;
+            }
+        }
         let old = self.files.read(previous).ok().map(|bytes| Source::new(input.shown, bytes));
         self.files.verify()?;
 

@@ -21,19 +21,20 @@ use crate::{
 /// A file with the clients that are listed under it.
 pub(super) struct NewFile<'a> {
     pub(super) input: &'a Input,
-    pub(super) parsed: &'a ParsedFile,
+    pub(super) parsed: &'a Arc<ParsedFile>,
     pub(super) classification: &'a Classification,
     pub(super) is_requested: bool,
 }
 
 impl NewFile<'_> {
-    /// Returns the settings of the project, corrected by what the file shows about its clients.
+    /// Returns the settings of the project, corrected by what the file shows about its clients. Also returns the file
+    /// anew if its clients got releases of their own.
     pub(super) fn settings(
         &self,
         lookup: &Lookup,
         files: &Files,
         notices: &mut dyn Notices,
-    ) -> Result<Arc<FileSettings>, Error> {
+    ) -> Result<(Arc<FileSettings>, Option<ParsedFile>), Error> {
         let Self { input, parsed, classification, is_requested } = *self;
         let mut applied = match settings_of_declared_clients(parsed, lookup, files, notices)? {
             Some(applied) => applied,
@@ -50,7 +51,10 @@ impl NewFile<'_> {
             Arc::make_mut(&mut applied).remove_role();
         }
         let clues = self.release_clues(files);
-        if clues != ReleaseClues::default() {
+        let mut with_releases = None;
+        if applied.has_release_by_service() {
+            with_releases = self.apply_inventory(&mut applied, &clues, lookup, files, notices)?;
+        } else if clues != ReleaseClues::default() {
             let path = input.path(&lookup.here);
             let file = applied.built_file(&path);
             let release =
@@ -64,7 +68,7 @@ impl NewFile<'_> {
         if classification.kind.is_client() && may_configure_streams(parsed.whole(), files) {
             Arc::make_mut(&mut applied).build.uses_streams = true;
         }
-        Ok(applied)
+        Ok((applied, with_releases))
     }
 
     fn release_clues(&self, files: &Files) -> ReleaseClues {

@@ -468,8 +468,12 @@ impl Inventory {
         let is_requested = interest == Interest::Requested;
         let new_file =
             NewFile { input: &input, parsed: &parsed, classification: &classification, is_requested };
-        let applied = new_file.settings(&request.lookup, &self.cache, notices)?;
+        let (applied, with_releases) = new_file.settings(&request.lookup, &self.cache, notices)?;
         let task = Arc::new(Task { input, applied });
+        if let Some(with_releases) = with_releases {
+            classification = task.classify(&with_releases);
+            parsed = Arc::new(with_releases);
+        }
 
         // A layer only gives settings to the clients of other files.
         let is_layer = is_claimed && parsed.parts().is_empty();

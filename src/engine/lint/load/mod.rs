@@ -26,6 +26,7 @@ pub(in crate::engine) mod reading;
 pub(super) mod real_clients;
 pub(super) mod redundant_rows;
 pub(super) mod release_notices;
+mod releases_by_service;
 pub(super) mod rendering;
 pub(super) mod services;
 #[cfg(feature = "tree-sitter")]

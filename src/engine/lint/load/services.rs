@@ -160,6 +160,14 @@ fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
     located
 }
 
+/// Returns the service of each client and gap of a file, other than brokers. `None` stands for one that only has a path.
+pub(super) fn service_names<'a>(file: &'a LoadedFile, files: &Files) -> Vec<(&'a Client, Option<String>)> {
+    let clients = locate_all(file, files).into_iter().filter(|client| client.roles != [Role::Broker]);
+    clients
+        .map(|Located { part, identity, .. }| (part, identity.is_service_named.then_some(identity.service)))
+        .collect()
+}
+
 /// Finds the service of the client that a gap may hide.
 fn locate_gap(gap: &Gap, file: &LoadedFile, files: &Files) -> ClientIdentity {
     let whole = file.parsed.whole();

@@ -200,6 +200,16 @@ impl FileSettings {
         self.releases_for_all(file.clients())
     }
 
+    /// Returns the releases of a file for a note on their source. That cites a service's file as it does a build file.
+    #[cfg(feature = "system")]
+    pub(crate) fn releases_to_note(&self, file: &ParsedFile) -> ReleaseSelection {
+        let mut selection = self.releases_for_file(file);
+        if self.settings.replaced_client.is_some() && selection.from == ReleaseOrigin::Settings {
+            selection.from = ReleaseOrigin::BuildFiles;
+        }
+        selection
+    }
+
     fn releases_for_all(&self, clients: &[Client]) -> ReleaseSelection {
         let has_java = clients.iter().any(|client| client.family() == Family::Java);
         let others =

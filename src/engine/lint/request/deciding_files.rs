@@ -36,6 +36,10 @@ impl<'a> DecidingFiles<'a> {
         Some(Self { last, in_module, earlier, block_directory: Some(block_directory) })
     }
 
+    pub(super) fn own_files(&self) -> Vec<&Path> {
+        self.earlier.iter().map(PathBuf::as_path).chain([self.last]).collect()
+    }
+
     /// Returns the project settings. For each one, the last file that has it set wins, and then the block's project.
     pub(super) fn settings(&self, projects: &Projects) -> Result<Settings, ProjectError> {
         let project = projects.of(self.last)?;

@@ -93,6 +93,7 @@ impl FileRequest {
         let mut lookup =
             Lookup::new_in(file_system, working_dir, config.as_deref(), *isolated, overrides.clone())?;
         add_dependents(scope, &named, &lookup, &mut roots, &mut found);
+        add_released_clients(scope, &lookup, &mut roots, &mut found);
         lookup = lookup.with_roots(&roots);
         lookup.exclusions = Arc::new(scope.exclusions().unwrap_or_else(|_| Gitignore::empty()));
 
@@ -291,8 +292,31 @@ fn add_dependents(
     if !inputs.is_empty() {
         roots.append(&mut searched);
     }
-    search_result.errors.append(&mut errors);
-    search_result.inputs.append(&mut inputs);
+    add_found(search_result, inputs, errors);
+}
+
+/// Adds the directories whose release a named file of `client-from` gives, as for a named build file.
+fn add_released_clients(
+    scope: &Scope,
+    lookup: &Lookup,
+    roots: &mut Vec<PathBuf>,
+    search_result: &mut FoundInputs,
+) {
+    let named = search_result.inputs.iter().filter(|input| input.named);
+    let paths: Vec<_> = named.map(|input| normalize_path(input.path(&scope.here))).collect();
+    let directories =
+        sorted_unique(paths.iter().filter_map(|path| lookup.directory_released_by(path)).map(Path::to_owned));
+    if !directories.is_empty() {
+        let (FoundInputs { inputs, errors, .. }, _) =
+            files::find_in(&*lookup.file_system, scope, &directories);
+        add_found(search_result, inputs, errors);
+        roots.extend(directories);
+    }
+}
+
+fn add_found(search_result: &mut FoundInputs, inputs: Vec<Input>, errors: Vec<Error>) {
+    search_result.errors.extend(errors);
+    search_result.inputs.extend(inputs);
     search_result.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
     search_result.inputs.dedup_by(|a, b| a.shown == b.shown);
 }

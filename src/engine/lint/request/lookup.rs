@@ -15,6 +15,7 @@ use super::{
     options::RunOptions,
     release_clues::ReleaseClues,
     scope::Overrides,
+    service_release::ReleaseFiles,
 };
 use crate::{
     analysis::rule::ReleaseCertainty,
@@ -60,6 +61,7 @@ pub struct Lookup {
     pub(crate) editor_texts: Option<Arc<EditorTexts>>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
+    pub(super) release_files: Arc<ReleaseFiles>,
     /// The cached settings of the most recent directory, if they are the same for all its files.
     last_settings: LastDirectory<FileSettings>,
     last_project: LastDirectory<Project>,
@@ -117,6 +119,7 @@ impl Lookup {
             projects: Arc::new(Projects::new_in(Arc::clone(&file_system), working_dir, config, isolated)?),
             detector: Arc::new(Mutex::new(Detector::in_file_system(Arc::clone(&file_system)))),
             file_system,
+            release_files: Arc::default(),
             last_settings: Arc::default(),
             last_project: Arc::default(),
             test_source_sets: Arc::default(),
@@ -192,7 +195,7 @@ impl Lookup {
             let build = lookup.own_build(files.in_module, &project);
             build.is_none_or(|build| matches!(build.says, DeclaredRelease::Unclear))
         };
-        let named = files.settings(&current.projects).ok()?;
+        let named = current.named_settings(files).ok()?;
         (named.client.value.trim() != "auto" && is_guessed(self) && is_guessed(current)).then_some(named)
     }
 
@@ -306,6 +309,16 @@ impl Lookup {
         *cache.entry(set.directory.into()).or_insert_with(|| set.is_run_by_test_task(&*self.file_system))
     }
 
+    /// Returns the settings of the project, with the release from the service's own file.
+    fn named_settings(&self, files: &DecidingFiles<'_>) -> Result<Settings, Error> {
+        let mut settings = files.settings(&self.projects)?;
+        if !settings.is_client_exact && self.overrides.client.is_none() {
+            let project = self.projects.of(files.last)?;
+            settings.set_service_release(self.service_release(&project, &files.own_files(), None)?);
+        }
+        Ok(settings)
+    }
+
     fn resolve_settings(
         &self,
         files: &DecidingFiles<'_>,
@@ -320,7 +333,7 @@ impl Lookup {
             self.notify_once("preset", |_| notices.closing_note(&note));
         }
 
-        let mut settings = files.settings(&self.projects)?;
+        let mut settings = self.named_settings(files)?;
         if settings.client.value.trim() == "auto"
             && let Some(named) = self.release_named_later(files)
         {

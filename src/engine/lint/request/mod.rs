@@ -20,6 +20,7 @@ pub(super) mod release_clues;
 pub(super) mod release_spec;
 pub(super) mod rendering;
 pub(super) mod scope;
+mod service_release;
 pub(super) mod task;
 pub(super) mod walk;
 #[cfg(feature = "system")]

@@ -44,7 +44,7 @@ impl Lookup {
     /// Decides the releases for the clients of `file`. The first of these that names one decides:
     ///
     /// 1. `--client`, an override or a pipeline.
-    /// 2. `client`, together with any other release that the file's own build is known to use.
+    /// 2. `client-from` or else `client`, together with any other release that the file's own build is known to use.
     /// 3. The file's own build.
     /// 4. For a file in a submodule, `client` of the repository around it.
     /// 5. The newest release, as an assumption.

@@ -70,7 +70,7 @@ impl WorkTreeOptions<'_> {
         files
     }
 
-    /// Returns the absolute paths of the build files that decide the release of a file that is checked out.
+    /// Returns the absolute paths of the files that decide the release of one that is checked out.
     fn build_files(&self, work_tree: &WorkTree, all_files: Arc<dyn FileSystem>) -> Vec<PathBuf> {
         let recording = Arc::new(Recording::new(all_files));
         let lookup = Lookup::new_in(recording.clone(), self.here, self.config, false, Overrides::default());
@@ -83,7 +83,9 @@ impl WorkTreeOptions<'_> {
                 drop(lookup.settings_for(&named_input(&file, self.here), &mut NoNotices));
             }
         }
-        Vec::from_iter(recording.paths_where(|path| is_build_file(&slash_path(path))))
+        let mut files = Vec::from_iter(recording.paths_where(|_| true));
+        files.retain(|path| is_build_file(&slash_path(path)) || lookup.directory_released_by(path).is_some());
+        files
     }
 }
 

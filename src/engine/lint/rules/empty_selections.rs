@@ -22,7 +22,7 @@ use crate::{
         suppress::silence,
     },
     base::{
-        source::{normalize_path, slash_path},
+        source::{escaped, normalize_path, slash_path},
         stage::is_production,
     },
     engine::lint::{
@@ -34,7 +34,9 @@ use crate::{
             loaded::{Interest, LoadedFile},
             unread,
         },
-        request::{file_request::FileRequest, files::named_input, lookup::Lookup, task::Task},
+        request::{
+            applied::FileSettings, file_request::FileRequest, files::named_input, lookup::Lookup, task::Task,
+        },
     },
     input::{
         client::Client,
@@ -45,7 +47,7 @@ use crate::{
     workspace::{
         build_files::is_build_file,
         project::{
-            Layer, Project,
+            Layer, Project, SettingSource,
             unmatched::{Candidates, Effect, ServiceProfiles, Unmatched},
         },
     },
@@ -91,6 +93,12 @@ pub(crate) fn report(
         if is_complete {
             empty_selections.extend(layer.unmatched_paths(&candidates.files, is_enforced, &lookup.here));
         }
+        // `--config` may name a policy outside the project.
+        let directory = &project.layers[0].folder;
+        if request.covers(directory) || (!lookup.here.starts_with(directory) && request.covers(&lookup.here))
+        {
+            empty_selections.extend(unused_client_from(layer, inventory));
+        }
         if is_enforced {
             // Assembling the declared clients has already warned of these.
             for unmatched in layer.unmatched_declarations(|block| {
@@ -112,6 +120,31 @@ pub(crate) fn report(
         }
     }
     Ok(warnings)
+}
+
+/// Returns `client-from` of a layer, if it gives no client a release.
+fn unused_client_from<'a>(layer: &'a Layer, inventory: &Inventory) -> Option<Unmatched<'a>> {
+    let from = layer.client_from()?;
+    let is_decided = |file: &LoadedFile| {
+        let FileSettings { project, settings, .. } = &*file.task.applied;
+        let takes_release = settings.replaced_client.is_some()
+            && project
+                .enclosing_layers()
+                .find(|(_, other)| other.client_from().is_some())
+                .is_some_and(|(_, nearest)| nearest.shown == layer.shown);
+        // With `--client`, the file is not read.
+        matches!(settings.client.by, SettingSource::Flag(_))
+            || (takes_release && clients(file, inventory).next().is_some())
+    };
+    (!inventory.files.iter().any(is_decided)).then(|| Unmatched {
+        at: &from.file,
+        message: format!(
+            "no client gets its release from `{}` and its key `{}`",
+            escaped(&from.file.value),
+            escaped(&from.key.value)
+        ),
+        effect: Effect::MisreadsClients,
+    })
 }
 
 /// The projects of a run, the candidates of each configuration file, and the profiles of each service.

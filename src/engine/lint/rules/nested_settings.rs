@@ -72,8 +72,13 @@ pub(super) fn overruled_releases(
     let SettingSource::Line(..) = applied.settings.client.by else { return None };
     let (path, project) = find_nested_project(file, part, lookup)?;
     let outer = project.requiring_ancestor(path)?;
-    let spec =
-        Some(outer.settings(path).client).filter(|spec| spec.value != applied.settings.client.value)?;
+    let mut inherited = outer.settings(path);
+    if !inherited.is_client_exact {
+        let identity = part.identity();
+        let service = identity.is_service_named.then(|| identity.service_name().short);
+        inherited.set_service_release(lookup.service_release(outer, &[path], service).ok()?);
+    }
+    let spec = Some(inherited.client).filter(|spec| spec.value != applied.settings.client.value)?;
 
     let built = if part.family() == Family::Java {
         let clues = ReleaseClues::default();

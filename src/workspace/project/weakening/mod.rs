@@ -79,6 +79,12 @@ impl GovernedFile<'_> {
             weakenings.push("`complete` is no longer set".into());
         }
 
+        let [old_place, place] = [before, self]
+            .map(|file| file.project.client_from().map(|(from, _)| (from.path(), &from.key.value)));
+        if old_place.is_some() && old_place != place {
+            weakenings.push("`client-from` is removed or edited".into());
+        }
+
         let detected = Settings::default().client.value;
         let is_client_removed = old.client.value != detected && new.client.value == detected;
         if is_client_removed && self.is_release_assumed && !before.is_release_assumed {
