@@ -2,6 +2,7 @@
 
 mod baseline_fields;
 mod ending_exceptions;
+mod guide;
 mod required_checks;
 mod service_release;
 
