@@ -45,12 +45,6 @@ impl UsedFeatures {
             unused_security: SECURITY_FEATURES.map(|feature| unused_protocol_reason(feature, effective)),
         }
     }
-
-    /// Returns the reason why a key of TLS or SASL has no effect, if the client lacks that feature.
-    pub(crate) fn unused_security(&self, key: KeyId) -> Option<NoEffect> {
-        self.unused_security
-            [SECURITY_FEATURES.iter().position(|(prefix, ..)| key.name().starts_with(prefix))?]
-    }
 }
 
 /// Returns the reason why a changed value has no effect on a client, if there is one.
@@ -91,7 +85,10 @@ pub(crate) fn no_effect_reason(
         }
         key::ENABLE_METRICS_PUSH => conditional("metrics are sent only if the broker requests them"),
         key::METADATA_CLUSTER_CHECK_ENABLE => conditional("only brokers since 4.4.0 use it"),
-        _ => to.unused_security(key),
+        _ => {
+            to.unused_security
+                [SECURITY_FEATURES.iter().position(|(prefix, ..)| key.name().starts_with(prefix))?]
+        }
     }
 }
 

@@ -167,12 +167,3 @@ fn a_further_caller_of_a_call_is_no_new_client() {
     let (before, after) = (class(""), class("void second() {\n  create(base());\n}\n"));
     assert_eq!(table(&staged(&[CLIENT, (PATH, &before)], &[(PATH, &after)]), ""), [""; 0]);
 }
-
-#[test]
-fn a_line_that_goes_together_with_sasl_has_no_row() {
-    let before = "acks=all\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN";
-    let has_row =
-        |after| table(&edited(before, after), "").iter().any(|row| row.starts_with("sasl.mechanism"));
-    assert!(!has_row("acks=all\nsecurity.protocol=SSL"));
-    assert!(has_row("acks=all\nsecurity.protocol=SASL_SSL"));
-}

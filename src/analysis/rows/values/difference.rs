@@ -109,12 +109,7 @@ fn change_of(values: [Option<&RowValue>; 2], sides: &[Side<'_>; 2]) -> Option<Ch
     };
     let tells_nothing =
         shown.iter().all(|value| matches!(value, ShownValue::Unknown | ShownValue::NoSuchKey));
-    // If a line goes together with TLS or SASL, its default never runs. The protocol's row has that change.
-    let [was_unused, is_unused] = sides
-        .each_ref()
-        .map(|side| key.id().and_then(|key| side.values.features.unused_security(key)).is_some());
-    let goes_with_feature = !was_unused && is_unused && new.is_some_and(|value| !value.is_set);
-    if !is_different || tells_nothing || goes_with_feature {
+    if !is_different || tells_nothing {
         return None;
     }
 
