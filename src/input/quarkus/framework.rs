@@ -13,6 +13,7 @@ use crate::{
         config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
         document::ClientKind,
     },
+    kafka::KeyId,
 };
 
 /// Quarkus, and other applications that use SmallRye Reactive Messaging.
@@ -78,10 +79,13 @@ impl Quarkus {
             ignored.first().map(|(definition, _)| *definition)
         };
         if let Some(declared) = declared {
-            // Quarkus creates a client only for a channel, and gives it other defaults than the client's own.
+            // Beside Camel's clients, keys such as `kafka.topic.orders` are the application's own.
+            let are_application_keys = shared.iter().all(|setting| KeyId::named(&setting.key).is_none())
+                && !environment.definitions_under("camel.component.kafka").is_empty();
+            // Quarkus creates a client only for a channel. Without the application's own files, those are not known.
             clients.push(ClientDraft {
                 settings: shared,
-                is_unused: true,
+                is_unused: !environment.is_fragment || are_application_keys || code.used.is_some(),
                 ..ClientDraft::new(Host::Quarkus, ClientKind::Clients, "kafka", declared)
             });
         }

@@ -167,3 +167,10 @@ fn a_further_caller_of_a_call_is_no_new_client() {
     let (before, after) = (class(""), class("void second() {\n  create(base());\n}\n"));
     assert_eq!(table(&staged(&[CLIENT, (PATH, &before)], &[(PATH, &after)]), ""), [""; 0]);
 }
+
+#[test]
+fn a_quarkus_container_may_have_channels_in_its_image() {
+    let compose = "services:\n  a:\n    image: example/a:1\n    environment:\n      MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_ACKS: 1\n";
+    let run = staged(&[CLIENT], &[("compose.yaml", compose)]).run_line("check --require acks-all");
+    assert!(run.status == 1 && run.out.contains("requirement-not-met"), "{}{}", run.out, run.err);
+}
