@@ -5,11 +5,7 @@ use std::path::{Component, Path};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::{
-    error::ProjectError,
-    layers::{Layer, Project},
-    spanned::Spanned,
-};
+use super::{error::ProjectError, spanned::Spanned};
 use crate::{
     base::source::{Source, file_name},
     input::named_values::Format,
@@ -62,19 +58,5 @@ impl ClientFrom {
 
     pub(crate) fn key_of(&self, service: &str) -> String {
         self.key.value.replace(SERVICE, service)
-    }
-}
-
-impl Layer {
-    pub(crate) fn client_from(&self) -> Option<&ClientFrom> {
-        self.config.client_from.as_ref().map(|from| &from.value)
-    }
-}
-
-impl Project {
-    /// Returns the nearest `client-from`, and the directory of the project that has it or extends its file.
-    pub(crate) fn client_from(&self) -> Option<(&ClientFrom, &Path)> {
-        self.enclosing_layers()
-            .find_map(|(project, layer)| Some((layer.client_from()?, &*project.layers[0].folder)))
     }
 }

@@ -6,6 +6,7 @@ use std::{
 };
 
 use super::{
+    client_from::ClientFrom,
     config::Override,
     layers::{Layer, Project},
     settings::{SettingSource, Settings, Sourced},
@@ -32,6 +33,12 @@ impl ReleaseOverride {
 }
 
 impl Project {
+    /// Returns the nearest `client-from`, and the directory of the project that has it or extends its file.
+    pub(crate) fn client_from(&self) -> Option<(&ClientFrom, &Path)> {
+        self.enclosing_layers()
+            .find_map(|(project, layer)| Some((layer.client_from()?, &*project.layers[0].folder)))
+    }
+
     /// Returns the default settings with the release for the absolute path `file`. That is the `client` of an override or
     /// a pipeline, or else the nearest general one.
     pub(super) fn settings_with_release(&self, file: Option<&Path>) -> Settings {
@@ -84,6 +91,10 @@ impl Project {
 }
 
 impl Layer {
+    pub(crate) fn client_from(&self) -> Option<&ClientFrom> {
+        self.config.client_from.as_ref().map(|from| &from.value)
+    }
+
     /// Returns the `client` of the last override for `file`, or else of its last pipeline.
     fn exact_release(&self, file: &Path, working_dir: &Path) -> Option<Sourced<String>> {
         if let Some((_, client)) = self.release_override(file, working_dir) {

@@ -31,6 +31,7 @@ const ORDER: &[&str] = &[
     "input/json",
     "input/env",
     "input/yaml",
+    "input/named_values",
     "input/hocon",
     "input/script",
     "input/config_source",

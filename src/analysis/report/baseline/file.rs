@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use thiserror::Error;
 
-use super::{Baseline, Known, notes::Note};
+use super::{Baseline, Known, note::Note};
 use crate::{
     analysis::{finding::AffectedClients, report::write_json},
     base::source::{Source, decode},

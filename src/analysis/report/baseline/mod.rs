@@ -5,6 +5,7 @@
 mod entry;
 mod file;
 mod matching;
+mod note;
 mod notes;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
@@ -12,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 pub(super) use self::entry::baseline_entries;
 pub use self::entry::{BaselineRoot, Known};
 pub use self::file::BaselineError;
-pub(crate) use self::notes::Cover;
-use self::{matching::all_unused, notes::Note};
+pub(crate) use self::note::Cover;
+use self::{matching::all_unused, note::Note};
 use super::Report;
 use crate::{
     analysis::{

@@ -1,64 +1,16 @@
-//! The fields that people add to the entries of a baseline: a reason, a last day, and any others.
+//! Keeps the notes of a baseline with their entries, while it is matched and written.
 
 use std::collections::{BTreeMap, HashMap};
-
-use serde_json::{Map, Value};
 
 use super::{
     Baseline, BaselineRoot, Known, baseline_entries,
     matching::{Covering, Unused, all_unused, match_findings},
+    note::{Cover, Note},
 };
 use crate::{
     analysis::{finding::Finding, report::Report, suppress::Terms},
     base::sort::group_by_key,
 };
-
-/// The fields of an entry that do not identify its finding, as they were read.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Note(pub(super) Map<String, Value>);
-
-/// What a baseline says about one finding.
-#[derive(Clone)]
-pub(crate) enum Cover {
-    Missing,
-    InForce(Terms),
-    /// The entry no longer covers the finding, for this reason.
-    Ended(String),
-}
-
-impl Note {
-    /// Returns `None` if the date is invalid.
-    pub(super) fn terms(&self) -> Option<Terms> {
-        let field = |name: &str| self.0.get(name).filter(|value| !value.is_null());
-        let until = match field("until") {
-            Some(day) => Some(day.as_str()?.parse().ok()?),
-            None => None,
-        };
-        Some(Terms { reason: field("reason").and_then(Value::as_str).map(str::to_owned), until })
-    }
-
-    fn cover(&self) -> Cover {
-        match self.terms() {
-            Some(terms) => terms.describe_end().map_or(Cover::InForce(terms), Cover::Ended),
-            None => Cover::Ended("its exception has an invalid date".into()),
-        }
-    }
-
-    fn has_ended(&self) -> bool {
-        self.terms().is_none_or(|terms| terms.has_ended())
-    }
-
-    /// Orders notes by their last day. One without a date comes last.
-    fn urgency(&self) -> impl Ord + use<> {
-        self.terms().map(|terms| (terms.until.is_none(), terms.until))
-    }
-
-    fn with_terms(mut self, Terms { reason, until }: &Terms) -> Self {
-        self.0.extend(reason.clone().map(|reason| ("reason".into(), reason.into())));
-        self.0.extend(until.map(|day| ("until".into(), day.to_string().into())));
-        self
-    }
-}
 
 impl Baseline {
     pub(super) fn add_entry(&mut self, entry: Known, count: usize, note: Note) {
@@ -250,17 +202,4 @@ fn mistake_of(entry: &Known) -> (String, Vec<(String, Option<String>)>) {
     let has_values = entry.keys.values().any(Option::is_some);
     let keys = entry.keys.clone().into_iter().filter(|(_, value)| value.is_some() || !has_values);
     (entry.rule.clone(), keys.collect())
-}
-
-impl Cover {
-    pub(crate) const fn is_in_force(&self) -> bool {
-        matches!(self, Self::InForce(_))
-    }
-
-    /// Adds what another baseline says about the same finding.
-    pub(crate) fn add(&mut self, other: Self) {
-        if !self.is_in_force() && !matches!(other, Self::Missing) {
-            *self = other;
-        }
-    }
 }

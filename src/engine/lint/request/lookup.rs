@@ -15,7 +15,6 @@ use super::{
     options::RunOptions,
     release_clues::ReleaseClues,
     scope::Overrides,
-    service_release::ReleaseFiles,
 };
 use crate::{
     analysis::rule::ReleaseCertainty,
@@ -28,6 +27,7 @@ use crate::{
     input::declared::Layout,
     input::layout::SourceSet,
     input::layout::is_in_test_environment,
+    input::named_values::NamedValues,
     kafka::Role,
     workspace::build_files::{DeclaredRelease, Detector},
     workspace::project::{Project, Projects, Selection, SettingSource, Settings},
@@ -69,6 +69,9 @@ pub struct Lookup {
     test_source_sets: Arc<Mutex<HashMap<PathBuf, bool>>>,
     emitted_notices: Arc<Mutex<BTreeSet<String>>>,
 }
+
+/// The parsed files of `client-from`, by their path and the depth of the key. One inventory may serve thousands of clients.
+pub(super) type ReleaseFiles = Mutex<HashMap<(PathBuf, usize), Arc<NamedValues>>>;
 
 /// A one-entry cache keyed by directory, which suffices because files arrive sorted by directory.
 type LastDirectory<T> = Arc<Mutex<Option<(PathBuf, Arc<T>)>>>;

@@ -1,9 +1,8 @@
 //! Reads the release that a service names in the file of `client-from`.
 
 use std::{
-    collections::HashMap,
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, PoisonError},
 };
 
 use super::{applied::FileSettings, lookup::Lookup, release_clues::ReleaseClues};
@@ -19,9 +18,6 @@ use crate::{
         project::{ClientFrom, Project, ProjectError, SettingSource, Sourced},
     },
 };
-
-/// The parsed files by their path and the depth of the key. One inventory may serve thousands of clients.
-pub(super) type ReleaseFiles = Mutex<HashMap<(PathBuf, usize), Arc<NamedValues>>>;
 
 impl Lookup {
     /// Returns the release that `client-from` gives a client with these own files. Without a `service`, their path names it.
