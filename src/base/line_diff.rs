@@ -1,6 +1,6 @@
 //! Compares the lines of two texts. Spaces, quotes and blank lines do not count.
 
-use std::ops::Range;
+use std::{collections::HashSet, ops::Range};
 
 use similar::{Algorithm, DiffOp, DiffTag, capture_diff_slices};
 
@@ -18,6 +18,20 @@ pub(crate) struct LineDiff {
 struct SignificantLines {
     numbers: Vec<usize>,
     texts: Vec<Vec<u8>>,
+}
+
+/// The lines of a text in no order, to compare it with many others.
+pub(crate) struct LineSet(HashSet<Vec<u8>>);
+
+impl LineSet {
+    pub(crate) fn of(source: &Source) -> Self {
+        Self(significant_lines(source).texts.into_iter().collect())
+    }
+
+    /// Returns the percentage of the longer text that both have.
+    pub(crate) fn similarity(&self, other: &Self) -> usize {
+        100 * self.0.intersection(&other.0).count() / self.0.len().max(other.0.len()).max(1)
+    }
 }
 
 impl LineDiff {

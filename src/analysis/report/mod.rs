@@ -16,8 +16,8 @@ mod secrets;
 use std::{collections::HashMap, path::PathBuf, sync::Arc};
 
 pub(crate) use self::checked_clients::{CheckedClients, PartlyCheckedFiles};
-pub(crate) use baseline::Cover;
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
+pub(crate) use baseline::{Cover, Moves};
 pub(crate) use client_change::{ChangeStatus, ClientChange, UncomparedFile, ValueChanges};
 pub use json::{LazySequence, write_json};
 pub use keys::Values;

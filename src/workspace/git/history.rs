@@ -171,13 +171,29 @@ pub(crate) fn unstaged_files(directory: &Path) -> Result<Vec<PathBuf>, GitError>
 
 /// Whether `other` was in the last commit that had the missing file `old`, and so is not its new name.
 pub(crate) fn existed_together(directory: &Path, old: &Path, other: &Path) -> bool {
-    let output = |arguments: &[&str], path: &Path| {
-        let with_path = arguments.iter().map(OsStr::new).chain(["--".as_ref(), path.as_os_str()]);
-        String::from_utf8_lossy(&run_git(directory, with_path).unwrap_or_default()).trim().to_owned()
-    };
-    let has = |commit: &str, path| !output(&["ls-tree", commit], path).is_empty();
-    let last = if has("HEAD", old) { "HEAD".into() } else { output(&["rev-list", "-1", "HEAD"], old) + "^" };
-    has(&last, other)
+    object_in(directory, &last_commit_with(directory, old), other).is_some()
+}
+
+/// Returns the contents of a missing file in the last commit that had it.
+pub(crate) fn last_contents(directory: &Path, old: &Path) -> Option<Vec<u8>> {
+    let object = object_in(directory, &last_commit_with(directory, old), old)?;
+    run_git(directory, ["cat-file", "blob", &object]).ok()
+}
+
+fn last_commit_with(directory: &Path, missing: &Path) -> String {
+    match object_in(directory, "HEAD", missing) {
+        Some(_) => "HEAD".into(),
+        None => output_for_path(directory, &["rev-list", "-1", "HEAD"], missing) + "^",
+    }
+}
+
+fn object_in(directory: &Path, commit: &str, path: &Path) -> Option<String> {
+    output_for_path(directory, &["ls-tree", commit], path).split_whitespace().nth(2).map(str::to_owned)
+}
+
+fn output_for_path(directory: &Path, arguments: &[&str], path: &Path) -> String {
+    let with_path = arguments.iter().map(OsStr::new).chain(["--".as_ref(), path.as_os_str()]);
+    trimmed_output(&run_git(directory, with_path).unwrap_or_default())
 }
 
 pub(crate) fn git_command(directory: &Path) -> Command {

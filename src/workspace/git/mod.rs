@@ -15,7 +15,7 @@ mod work_tree;
 #[cfg(feature = "system")]
 pub(crate) use history::{Git, GitError};
 #[cfg(feature = "system")]
-pub(crate) use history::{existed_together, tracked_files, unstaged_files};
+pub(crate) use history::{existed_together, last_contents, tracked_files, unstaged_files};
 pub(crate) use repository::{display_path, is_repository_root, repository};
 pub(crate) use repository::{display_path_in, repository_root_in};
 #[cfg(feature = "system")]

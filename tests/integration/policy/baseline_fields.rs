@@ -126,3 +126,38 @@ fn the_reason_for_another_file_does_not_extend_a_moved_entry() {
     let moved = json!({ "path": "a-producer.properties", "until": "9998-01-31", "reason": "first" });
     assert_eq!(entries(&project), [entry(&moved)]);
 }
+
+#[test]
+fn only_the_successor_of_a_missing_file_takes_its_fields() {
+    let first = json!({ "until": "9998-01-31", "reason": "first" });
+    let other = "bootstrap.servers=pay:9092\nacks=1\nclient.id=pay\nlinger.ms=20\n";
+    let reasons = |files: &[(&str, &str)], is_committed: bool| {
+        let project = project(&[entry(&first)]);
+        project.commit();
+        std::fs::remove_file(project.path().join(FILE)).unwrap();
+        for (path, text) in files {
+            project.write(path, text);
+        }
+        if is_committed {
+            project.commit();
+        }
+        project.run(&["--write-baseline", "--reason", "second"]).assert_status(0);
+        entries(&project).iter().map(|entry| entry["reason"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
+    };
+
+    for is_committed in [false, true] {
+        assert_eq!(reasons(&[("pay/producer.properties", other)], is_committed), ["second"]);
+        let copies = [("a/producer.properties", WEAK), ("payments/producer.properties", WEAK)];
+        assert_eq!(reasons(&copies, is_committed), ["first", "second"]);
+    }
+}
+
+#[test]
+fn an_old_file_is_no_successor() {
+    let project = project(&[entry(&json!({ "reason": "first" }))]);
+    project.write("a/producer.properties", WEAK);
+    project.commit();
+    project.git(&["rm", "-q", FILE]);
+    output(&project, "check --write-baseline", 0);
+    assert_eq!(entries(&project), [entry(&json!({ "path": "a/producer.properties" }))]);
+}

@@ -120,6 +120,11 @@ impl BaselineRoot {
         relative_path(&normalize_path(self.working_dir.join(name)), &self.directory)
     }
 
+    /// Returns the absolute path for the path of an entry.
+    pub(crate) fn absolute_path(&self, path: &str) -> PathBuf {
+        normalize_path(self.directory.join(path))
+    }
+
     /// Returns a function that gives the part of an entry that the report did not check: all of it, some of its
     /// declared clients, or nothing. An entry of a deleted file counts as checked.
     pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> {
@@ -173,7 +178,7 @@ impl BaselineRoot {
 
     /// Whether the file that an entry refers to exists, even if it is not checked out.
     pub(super) fn file_exists(&self, entry: &Known) -> bool {
-        let file = normalize_path(self.directory.join(&entry.path));
+        let file = self.absolute_path(&entry.path);
         self.file_system.kind(&file).is_some()
             || file.ancestors().any(|path| self.not_checked_out.contains(path))
     }

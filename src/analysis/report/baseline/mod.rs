@@ -13,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 pub(super) use self::entry::baseline_entries;
 pub use self::entry::{BaselineRoot, Known};
 pub use self::file::BaselineError;
-pub(crate) use self::note::Cover;
 use self::{matching::all_unused, note::Note};
+pub(crate) use self::{note::Cover, notes::Moves};
 use super::Report;
 use crate::{
     analysis::{

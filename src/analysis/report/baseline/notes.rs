@@ -9,8 +9,11 @@ use super::{
 };
 use crate::{
     analysis::{finding::Finding, report::Report, suppress::Terms},
-    base::sort::group_by_key,
+    base::sort::{group_by_key, sorted_unique},
 };
+
+/// The old path of each moved file, by its new one. Both are written as in the entries.
+pub(crate) type Moves = HashMap<String, String>;
 
 impl Baseline {
     pub(super) fn add_entry(&mut self, entry: Known, count: usize, note: Note) {
@@ -102,13 +105,19 @@ impl Baseline {
         found
     }
 
+    /// Returns the paths of the missing files whose entries have notes.
+    pub(crate) fn missing_files_with_notes(&self, base: &BaselineRoot) -> Vec<&str> {
+        sorted_unique(self.notes.keys().filter(|entry| !base.file_exists(entry)).map(Known::path))
+    }
+
     /// Gives the entries the notes that they have in the `earlier` form of the file, and the new ones the `given` terms.
     ///
-    /// A new entry takes over the note of one that it replaces for the same mistake. Otherwise a moved file, or one more
-    /// profile, would remove the date.
+    /// A new entry takes over the note of one that it replaces for the same mistake in the same file. Otherwise a move, or
+    /// one more profile, would remove the date.
     pub(crate) fn with_notes_of(
         mut self,
         earlier: &Self,
+        moves: &Moves,
         given: &Terms,
         report: &Report,
         base: &BaselineRoot,
@@ -123,7 +132,8 @@ impl Baseline {
             !self.entries.contains_key(*entry) && (has_terms || earlier.notes.contains_key(*entry))
         });
         self.restore(&replaced, earlier, report, base);
-        let by_mistake = group_by_key(replaced.into_keys().map(|entry| (mistake_of(entry), entry)));
+        let by_mistake =
+            group_by_key(replaced.into_keys().map(|entry| ((entry.path(), mistake_of(entry)), entry)));
         let by_mistake: HashMap<_, _> = by_mistake.into_iter().collect();
 
         for (entry, count) in self.entries.clone() {
@@ -131,15 +141,12 @@ impl Baseline {
             if count <= old_count {
                 continue;
             }
-            let predecessors = by_mistake.get(&mistake_of(&entry)).into_iter().flatten();
-            let notes = predecessors
-                .filter(|old| old.path == entry.path || !base.file_exists(old))
-                .flat_map(|old| earlier.notes_of(old).into_iter().map(|(note, _)| (*old, note)));
-            let closest = notes.filter(|(_, note)| !note.0.is_empty()).min_by_key(|(old, note)| {
-                (old.path != entry.path, strsim::levenshtein(&old.path, &entry.path), note.urgency())
-            });
+            let old_path = moves.get(&entry.path).unwrap_or(&entry.path);
+            let predecessors = by_mistake.get(&(old_path.as_str(), mistake_of(&entry))).into_iter().flatten();
+            let notes = predecessors.flat_map(|old| earlier.notes_of(old)).map(|(note, _)| note);
+            let inherited = notes.filter(|note| !note.0.is_empty()).min_by_key(Note::urgency);
             let mut note = Note::default().with_terms(given);
-            note.0.extend(closest.map_or_default(|(_, inherited)| inherited.0));
+            note.0.extend(inherited.unwrap_or_default().0);
             self.add_note(&entry, old_count, note, count - old_count);
         }
         self
@@ -164,26 +171,21 @@ impl Baseline {
         self.entries.retain(|_, count| *count > 0);
     }
 
-    /// Gives the `given` terms to the entries that have ended and still have a finding. Without a date in them, it
-    /// instead removes the entries that would renew a comment which has ended.
-    pub(crate) fn renewed(
-        mut self,
-        earlier: &Self,
-        given: &Terms,
-        report: &Report,
-        base: &BaselineRoot,
-    ) -> Self {
+    /// Removes the new entries that would renew a comment which has ended.
+    pub(crate) fn without_ended_comments(self, earlier: &Self, report: &Report, base: &BaselineRoot) -> Self {
         let is_ended = |finding: &Finding| finding.policy.ended_exception.is_some();
-        if given.until.is_none() && !report.findings.iter().any(is_ended) {
+        if !report.findings.iter().any(is_ended) {
             return self;
         }
+        let current = baseline_entries(report, base).into_iter().zip(&report.findings);
+        let added =
+            current.filter(|(entry, finding)| is_ended(finding) && !earlier.entries.contains_key(entry));
+        self.without(&added.map(|(entry, _)| entry).collect::<Vec<_>>())
+    }
+
+    /// Gives the `given` terms to the entries that have ended and still have a finding.
+    pub(crate) fn renewed(mut self, given: &Terms, report: &Report, base: &BaselineRoot) -> Self {
         let current = baseline_entries(report, base);
-        if given.until.is_none() {
-            let ended = current.into_iter().zip(&report.findings).filter(|(_, finding)| is_ended(finding));
-            let mut added: Vec<_> = ended.map(|(entry, _)| entry).collect();
-            added.retain(|entry| !earlier.entries.contains_key(entry));
-            return self.without(&added);
-        }
         for entry in
             match_findings(&mut all_unused(&self.entries), report, base, &current).into_iter().flatten()
         {

@@ -7,7 +7,10 @@ use std::{
     sync::Arc,
 };
 
-use super::baseline_files::{BaselineFiles, BaselineUpdate};
+use super::{
+    baseline_files::{BaselineFiles, BaselineUpdate},
+    baseline_moves::find_moves,
+};
 use crate::{
     analysis::finding::Finding,
     analysis::report::{Baseline, Cover, DEFAULT_FILE, Known, Report, SecretsCache},
@@ -346,11 +349,15 @@ impl Baselines {
                 let is_checked = |id: &str| !run.incomplete && (coverage == Coverage::All || ran(id));
                 let (of_checked_rules, of_other_rules) = earlier.split_by_rule(is_checked);
 
+                let moves = find_moves(&earlier, &base, report, files.working_dir);
                 let rewritten = Baseline::of(report, &base)
                     .with_unchecked_files(&of_checked_rules, report, &base)
                     .union(of_other_rules)
-                    .with_notes_of(&earlier, terms, report, &base)
-                    .renewed(&earlier, terms, report, &base);
+                    .with_notes_of(&earlier, &moves, terms, report, &base);
+                let rewritten = match terms.until {
+                    Some(_) => rewritten.renewed(terms, report, &base),
+                    None => rewritten.without_ended_comments(&earlier, report, &base),
+                };
                 update.write_and_note(&rewritten, notices)?;
                 rewritten.apply(report, &base, ran);
             }
@@ -398,8 +405,9 @@ fn add_blocking_findings(
     replaced.retain(|entry| !earlier.has_ended(entry));
     report.findings.truncate(is_accepted.len());
 
+    let moves = find_moves(&earlier, &root, report, files.working_dir);
     update.write_and_note(
-        &baseline.without(&replaced).with_notes_of(&earlier, terms, report, &root),
+        &baseline.without(&replaced).with_notes_of(&earlier, &moves, terms, report, &root),
         notices,
     )?;
     name_accepted_findings(report, &is_accepted, notices);

@@ -60,6 +60,7 @@ pub(super) mod base_releases;
 mod base_renders;
 pub(super) mod baseline;
 mod baseline_files;
+mod baseline_moves;
 mod blame;
 mod changed_files;
 mod changed_lines;
