@@ -40,6 +40,9 @@ impl ReleaseCertainty {
         let family = part.family();
         let requested = requested.of_family(family);
         let Some(declared) = part.release().map(|declared| declared.releases) else { return requested };
+        if part.has_listed_release() && !self.is_exact {
+            return declared;
+        }
         if family != Family::Java {
             return if requested.is_empty() { declared } else { requested };
         }
@@ -58,6 +61,9 @@ impl ReleaseCertainty {
     /// Returns the releases that a file or a part of one is checked on, although it may not use them.
     pub(crate) fn in_doubt_for(self, part: &Client) -> VersionSet {
         match part.release() {
+            Some(declared) if !self.is_exact && part.has_listed_release() => {
+                Self::in_doubt_within(declared.releases)
+            }
             Some(declared) if !self.is_exact => Self::in_doubt_within(self.beyond_named(declared.releases)),
             _ => self.in_doubt,
         }

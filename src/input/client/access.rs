@@ -139,6 +139,12 @@ impl Client {
         self.metadata()?.release.as_ref()
     }
 
+    /// Whether the client's release comes from an inventory, so that `client` does not apply to it.
+    pub(crate) fn has_listed_release(&self) -> bool {
+        let listed = self.metadata().and_then(|metadata| metadata.listed.as_ref());
+        listed.is_some_and(|listed| !listed.releases.of_family(self.family()).is_empty())
+    }
+
     /// Whether the client also receives settings from another source.
     #[must_use]
     pub fn has_external_settings(&self) -> bool {

@@ -21,6 +21,8 @@ pub struct ClientMetadata {
     pub reader: Option<ClientKind>,
     /// The Kafka releases that the file declares for the client.
     pub release: Option<DeclaredReleases>,
+    /// The releases of any library that an inventory lists for the client's service. They replace `client`.
+    pub(crate) listed: Option<DeclaredReleases>,
     /// Whether the client also receives settings from another source, such as an operator or another file.
     pub is_completed: bool,
     /// The application profile that the client is limited to, such as `prod`.

@@ -106,8 +106,12 @@ impl<'a> Section<'a> {
         client.name = (!self.name.is_empty()).then(|| format!("section {}", self.name));
         client.is_unclaimed_section =
             client.name.is_some() && matches!(library, ClientLibrary::Java | ClientLibrary::LibrdkafkaOrJava);
-        client.metadata =
-            ClientMetadata { name: configured.file_name().into(), holder: self.holder, ..client.metadata };
+        client.metadata = ClientMetadata {
+            name: configured.file_name().into(),
+            holder: self.holder,
+            listed: configured.metadata().and_then(|metadata| metadata.listed.clone()),
+            ..client.metadata
+        };
         client
     }
 }

@@ -37,7 +37,7 @@ impl ClientFrom {
         if self.format().is_none() {
             return error(&self.file, "expected a YAML, JSON, properties or .env file");
         }
-        if self.key.value.trim().is_empty() || self.key_of("").contains(['{', '}']) {
+        if self.key.value.trim().is_empty() || self.key.value.replace(SERVICE, "").contains(['{', '}']) {
             return error(&self.key, "expected a key with no placeholder but `{service}`");
         }
         Ok(())
@@ -56,7 +56,12 @@ impl ClientFrom {
         self.key.value.contains(SERVICE)
     }
 
-    pub(crate) fn key_of(&self, service: &str) -> String {
-        self.key.value.replace(SERVICE, service)
+    /// Returns the keys to try for a service that may have any of these names.
+    pub(crate) fn keys_for(&self, services: &[&str]) -> Vec<String> {
+        if self.is_by_service() {
+            services.iter().map(|service| self.key.value.replace(SERVICE, service)).collect()
+        } else {
+            vec![self.key.value.clone()]
+        }
     }
 }

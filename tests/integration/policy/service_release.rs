@@ -179,3 +179,28 @@ fn each_container_of_one_file_has_its_own_release() {
     assert_eq!(releases(&project, ""), ["3.1.2", "3.9.1"]);
     assert_eq!(failing(&project, "check"), ["requirement-not-met compose.yaml:5"]);
 }
+
+#[test]
+fn the_inventory_replaces_client_for_every_kind_of_client_in_one_file() {
+    let map = |name: &str, file: &str, lines: &[&str]| {
+        let lines = lines.join("\n    ");
+        format!(
+            "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\ndata:\n  {file}: |\n    {lines}\n"
+        )
+    };
+    let java = |name| map(name, "producer.properties", &["bootstrap.servers=k:9092", "acks=all"]);
+    let spring = map("shop", "application.properties", &["spring.kafka.producer.acks=all"]);
+    let native = map("logs", "librdkafka.properties", &["group.id=logs", "enable.auto.offset.store=false"]);
+    let project = Project::repository(&[
+        (
+            "ackward.toml",
+            "client = '3.0.0,librdkafka-2.3.0'\nclient-from = { file = 'services.yaml', key = '{service}' }\n",
+        ),
+        ("services.yaml", "billing: 3.9.1\nshop: 3.8.1\nlogs: librdkafka-2.6.1\n"),
+        ("maps.yaml", &[java("billing"), java("unlisted"), spring, native].concat()),
+    ]);
+    let mut found = releases(&project, "");
+    found.sort();
+    assert_eq!(found, ["2.6.1", "3.0.0", "3.8.1", "3.9.1"]);
+    assert_eq!(failing(&project, "check"), ["idempotence-default-not-applied maps.yaml:18"]);
+}

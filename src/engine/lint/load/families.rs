@@ -45,11 +45,10 @@ pub(super) fn assign_families(
             SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
             by => by.to_string(),
         };
-        choose_release(
-            client,
-            DeclaredReleases { releases: requested.of_family(client.library.family()), because },
-            detect,
-        );
+        let DeclaredReleases { releases, because } =
+            client.metadata.listed.clone().unwrap_or(DeclaredReleases { releases: requested, because });
+        let releases = releases.of_family(client.library.family());
+        choose_release(client, DeclaredReleases { releases, because }, detect);
         if ReleaseSpec::is_newer_than_tables(&spec.value, client.library.family()) {
             client.release_source = ReleaseSource::Newer;
         }

@@ -16,14 +16,14 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::{Client, DeclaredClient, ParsedFile, attach},
-        document::DeclaredReleases,
+        client::{Client, DeclaredClient, LayeredClient, ParsedFile, attach},
+        document::{ClientMetadata, DeclaredReleases},
     },
 };
 
 impl NewFile<'_> {
     /// Gives the file the release of its service. If it has several, as a Compose file does, this returns the file with
-    /// the release of each client in that client, like one from an image.
+    /// the release of each client in that client.
     pub(super) fn apply_inventory(
         &self,
         applied: &mut Arc<FileSettings>,
@@ -54,31 +54,49 @@ impl NewFile<'_> {
             return Ok(None);
         }
 
-        let mut clients = Vec::new();
+        let (mut plain, mut layered) = (Vec::new(), Vec::new());
         let mut is_used = false;
         for part in file.parsed.parts() {
-            let Some(mut client) = part.layered().cloned() else { continue };
+            let mut listed = None;
             if let Some((_, name)) = services.iter().find(|(other, _)| std::ptr::eq(*other, part)) {
                 let mut own = applied.clone();
                 lookup.apply_service_release(&mut own, &own_files, name.as_deref(), clues, notices)?;
-                let is_listed =
-                    own.settings.replaced_client.is_some() && own.client_from == ReleaseOrigin::Settings;
-                if is_listed && part.family() == Family::Java {
-                    let releases =
-                        part.release().map_or(own.clients, |built| own.clients.union(built.releases));
-                    client.metadata.release =
-                        Some(DeclaredReleases { releases, because: own.client_because.to_string() });
-                    is_used = true;
+                listed = own.settings.replaced_client.is_some().then_some(own);
+            }
+            is_used |= listed.is_some();
+
+            match (part.layered().cloned(), listed) {
+                (Some(client), None) => layered.push(client),
+                (Some(client), Some(own)) => {
+                    layered.push(LayeredClient {
+                        metadata: with_release(client.metadata, part, &own),
+                        ..client
+                    });
+                }
+                (None, None) => plain.push(part.clone()),
+                (None, Some(own)) => {
+                    let metadata = with_release(part.metadata().cloned().unwrap_or_default(), part, &own);
+                    plain.push(part.clone().with_metadata(metadata));
                 }
             }
-            clients.push(client);
         }
 
         if !is_used {
             return Ok(None);
         }
         applied.settings.replaced_client.get_or_insert_with(|| applied.settings.client.clone());
-        let plain = self.parsed.parts().iter().filter(|part| part.layered().is_none()).cloned();
-        Ok(Some(attach(self.parsed.with_parts(plain.collect()), clients)))
+        Ok(Some(attach(self.parsed.with_parts(plain), layered)))
     }
+}
+
+/// Adds the release of a part's service to its metadata. The release of its image is still checked, like that of a build.
+fn with_release(mut metadata: ClientMetadata, part: &Client, service: &FileSettings) -> ClientMetadata {
+    if part.family() == Family::Java && service.client_from == ReleaseOrigin::Settings {
+        let releases = service.certainty.releases_of(part, service.clients);
+        metadata.release =
+            Some(DeclaredReleases { releases, because: service.releases_for(part).because.to_string() });
+    }
+    let because = service.settings.client.by.to_string();
+    metadata.listed = Some(DeclaredReleases { releases: service.requested_releases(), because });
+    metadata
 }

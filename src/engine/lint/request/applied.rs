@@ -340,6 +340,7 @@ impl FileSettings {
         }
 
         let named = self.certainty.named;
+        let uses_named = |part: &Client| !named.is_empty() && !part.has_listed_release();
         let mut clients = VersionSet::NONE;
         let mut because = BTreeSet::new();
         let mut uses_fallback = false;
@@ -351,7 +352,7 @@ impl FileSettings {
             match part.release() {
                 None => uses_fallback = true,
                 // A declaration that adds no Java release to `client` is not worth citing.
-                Some(_) if !named.is_empty() && (part.family() != Family::Java || releases == named) => {
+                Some(_) if uses_named(part) && (part.family() != Family::Java || releases == named) => {
                     clients = clients.union(named);
                 }
                 Some(declared) => {
@@ -371,7 +372,7 @@ impl FileSettings {
         if uses_fallback {
             clients = clients.union(fallback.clients);
             reasons.push(format!("for the rest {}", fallback.because));
-        } else if !named.is_empty() {
+        } else if parts.iter().any(uses_named) {
             reasons.insert(0, self.settings.client.by.to_string());
         }
         let from = if named.is_empty() { ReleaseOrigin::File } else { ReleaseOrigin::Settings };

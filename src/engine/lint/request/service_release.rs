@@ -40,10 +40,12 @@ impl Lookup {
             || own_file.ancestors().skip(1).take_while(|above| *above != top).map(file_name).collect();
         let services =
             service.or_else(|| project.service_name(own_file)).map_or_else(directories, |name| vec![name]);
+        let keys = from.keys_for(&services);
         let name = display_path_in(&*self.file_system, &path, &self.here);
         let values = self.read_release_file(&path, &name, from)?;
-        let mut keys = services.into_iter().chain([""]).map(|service| from.key_of(service));
-        let Some((key, value)) = keys.find_map(|key| values.get_key_value(&key)) else { return Ok(None) };
+        let Some((key, value)) = keys.iter().find_map(|key| values.get_key_value(key)) else {
+            return Ok(None);
+        };
 
         let by = SettingSource::Line(name.into(), value.line);
         match value.text.as_deref().map(str::trim).filter(|text| !text.is_empty()) {
