@@ -17,7 +17,7 @@ use crate::{
         },
     },
     base::{source::FileSpan, stage::are_before_production},
-    engine::lint::pass::run::Pass,
+    engine::lint::pass::run::{Pass, Run},
     input::{client::EvidenceLevel, evidence::any_setting::WrittenSetting},
     kafka::redacted,
 };
@@ -32,7 +32,8 @@ pub(super) fn connection_changes(
     let deployments = LazyCell::new(|| Deployments::of(&base.pass.clients, &pass.clients));
     let mut notices = BTreeSet::new();
     for [old, now] in running_pairs([&base.pass.clients, &pass.clients], pairs) {
-        let mut of_pair = [changed_id(old, now), weaker_protocol(old, now)].into_iter().flatten().peekable();
+        let mut of_pair =
+            [changed_id(old, now, &pass.run), weaker_protocol(old, now)].into_iter().flatten().peekable();
         if of_pair.peek().is_none() || now.is_redundant || now.evidence == EvidenceLevel::Test {
             continue;
         }
@@ -59,11 +60,11 @@ pub(super) fn connection_changes(
     notices
 }
 
-fn changed_id(old: &ListedClient, now: &ListedClient) -> Option<GateNotice> {
+fn changed_id(old: &ListedClient, now: &ListedClient, run: &Run) -> Option<GateNotice> {
     let (before, after) = (old.connection.id.as_ref()?, now.connection.id.as_ref()?);
     // Two clients that only share their role are also a pair.
     let stays = old.id() == now.id() || old.path == now.path;
-    if !stays || !before.differs_from(after) {
+    if !stays || !before.differs_from(after) || after.line.as_ref().is_some_and(|at| awaits_fix(at, run)) {
         return None;
     }
 
@@ -84,6 +85,14 @@ fn changed_id(old: &ListedClient, now: &ListedClient) -> Option<GateNotice> {
     let [from, to] = [before, after].map(|id| shortened(&redacted(key, &id.text)));
     let message = format!("{key} changes from {from} to {to}, {cost} (ackward explain id-changed)");
     Some(GateNotice::new("id-changed", path_of(after.line.as_ref(), now), message))
+}
+
+/// Whether a slip in a line, such as an inline comment, blocks the change. The id in that line will never run.
+fn awaits_fix(line: &FileSpan, run: &Run) -> bool {
+    let is_at_line = |at: &FileSpan| at.source.name() == line.source.name() && at.line() == line.line();
+    run.report.findings.iter().any(|finding| {
+        finding.fix.is_some() && finding.at.as_ref().is_some_and(is_at_line) && run.is_failed_by(finding)
+    })
 }
 
 /// Cuts an id before any text that a trailing comment or a joined line may have added.
