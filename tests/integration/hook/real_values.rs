@@ -174,3 +174,30 @@ fn a_quarkus_container_may_have_channels_in_its_image() {
     let run = staged(&[CLIENT], &[("compose.yaml", compose)]).run_line("check --require acks-all");
     assert!(run.status == 1 && run.out.contains("requirement-not-met"), "{}{}", run.out, run.err);
 }
+
+#[test]
+fn a_client_that_fails_on_an_assumed_release_has_no_old_values() {
+    let file = |lines: &str| format!("bootstrap.servers=k:9092\nenable.idempotence=true\n{lines}");
+    let project = staged(&[(FILE, &file("acks=1\n"))], &[(FILE, &file("acks=all\n"))]);
+    let rows = table(&project, "");
+    assert!(matches!(&rows[..], [row] if row.starts_with("producer now starts assumed")), "{rows:?}");
+}
+
+#[test]
+fn a_renamed_client_has_no_old_values_in_an_environment_that_lacked_it() {
+    let file = |channel: &str, in_ci: &str| {
+        format!(
+            "kafka.bootstrap.servers=k:9092\n%prod.kafka.client.id=a\n%ci.kafka.bootstrap.servers=ci:9092\n\
+             mp.messaging.incoming.{channel}.connector=smallrye-kafka\n\
+             %ci.mp.messaging.incoming.{channel}.connector={in_ci}\n"
+        )
+    };
+    let path = "src/main/resources/application.properties";
+    let project = staged(
+        &[CLIENT, (path, &file("spans", "smallrye-in-memory"))],
+        &[(path, &file("entities", "smallrye-kafka"))],
+    );
+    let rows = table(&project, "");
+    assert!(rows.iter().any(|row| row.starts_with("new environment")), "{rows:?}");
+    assert!(!rows.iter().any(|row| row.contains("ci:9092")), "{rows:?}");
+}

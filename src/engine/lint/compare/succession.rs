@@ -46,16 +46,19 @@ impl<'a> Deployments<'a> {
             return Succession::NewEnvironment;
         }
 
-        // If the old row is gone, it was renamed.
-        let remains = self.current.get(&old.id()).is_some_and(|environments| {
-            old.environments.is_empty() || old.environments.iter().any(|name| environments.contains(&**name))
-        });
+        let is_renamed = !self.current.contains_key(&old.id());
+        // If the old row's environments are gone, they were renamed.
+        let remains =
+            self.current.get(&if is_renamed { now.id() } else { old.id() }).is_some_and(|environments| {
+                old.environments.is_empty()
+                    || old.environments.iter().any(|name| environments.contains(&**name))
+            });
         if !remains {
             return Succession::Continues(now.environments.clone());
         }
         // A client in code gets another number if one is inserted above it.
         let is_renumbered = old.path == now.path && !old.own_ids.is_empty() && old.own_ids == now.own_ids;
-        if !is_renumbered && !self.old_ids.contains(&now.id()) {
+        if !is_renamed && !is_renumbered && !self.old_ids.contains(&now.id()) {
             return Succession::NewClient;
         }
 

@@ -246,9 +246,8 @@ fn compare(old: &ListedClient, now: &ListedClient) -> Option<ClientChange> {
         settings: old.changed_values(now)?,
         ..entry_of(now, ChangeStatus::Changed)
     };
-    // A client that was committed as it is probably ran, on another release than the assumed one.
-    let failed = old.never_starts() && !old.is_release_assumed;
-    let fails = now.never_starts() && (failed || !old.never_starts());
+    let failed = old.never_starts();
+    let fails = now.never_starts();
     if change.settings.is_empty() && !change.has_other_release() && failed == fails {
         return None;
     }
