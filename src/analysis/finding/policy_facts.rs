@@ -1,4 +1,4 @@
-//! What a team's requirements and exceptions say about a finding.
+//! The facts that a team's requirements and exceptions add to a finding.
 
 use std::sync::Arc;
 

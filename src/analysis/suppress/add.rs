@@ -26,7 +26,7 @@ pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str
         findings.iter().filter(|finding| finding.file == file && !is_suppression_rule(finding.rule))
     {
         // No line causes an old release, so that finding moves when a line is added above it.
-        let span = finding.span().filter(|_| finding.demands() != [MIN_CLIENT]);
+        let span = if finding.demands() == [MIN_CLIENT] { None } else { finding.span() };
         let line = span.map(|span| document.source().line_at(span.start));
         let entry = line.and_then(|line| document.entry_on(line));
         let line = entry.map(|entry| document.first_joined_line(entry.line)).or(line);

@@ -105,9 +105,11 @@ fn sort_finding(
 ) {
     let terms = index.match_finding(&finding).map(|directive| directive.terms.clone());
     finding.policy.ended_exception = terms.as_ref().and_then(Terms::describe_end);
-    match terms.filter(|_| finding.policy.ended_exception.is_none()) {
-        Some(terms) => suppressed.push(Suppressed::on_terms(finding, SuppressedBy::Comment, terms)),
-        None => reported.push(finding),
+    match terms {
+        Some(terms) if finding.policy.ended_exception.is_none() => {
+            suppressed.push(Suppressed::on_terms(finding, SuppressedBy::Comment, terms))
+        }
+        _ => reported.push(finding),
     }
 }
 

@@ -5,7 +5,7 @@ use jiff::{Timestamp, civil::Date, tz::TimeZone};
 /// The start of a reason that gives a last day.
 const UNTIL: &str = "until=";
 
-/// What an exception says about itself.
+/// The reason and the last day of an exception.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Terms {
     pub(crate) reason: Option<String>,
@@ -34,7 +34,8 @@ impl Terms {
 
     /// Returns the remark for a finding that the exception no longer covers.
     pub(crate) fn describe_end(&self) -> Option<String> {
-        self.until.filter(|_| self.has_ended()).map(|day| format!("its exception ended on {day}"))
+        let day = self.until?;
+        self.has_ended().then(|| format!("its exception ended on {day}"))
     }
 }
 

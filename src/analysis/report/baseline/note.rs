@@ -8,7 +8,7 @@ use crate::analysis::suppress::Terms;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Note(pub(super) Map<String, Value>);
 
-/// What a baseline says about one finding.
+/// Whether a baseline covers a finding, and on which terms.
 #[derive(Clone)]
 pub(crate) enum Cover {
     Missing,

@@ -152,7 +152,7 @@ fn check_release(
     part_requirements: &PartRequirements,
     evaluation: &mut Evaluation,
 ) -> Option<Finding> {
-    let release = part_requirements.release.as_ref().filter(|_| requirement.min_client.is_some())?;
+    let (Some(release), Some(_)) = (&part_requirements.release, &requirement.min_client) else { return None };
     let mut clients = Vec::new();
     let mut releases = VersionSet::NONE;
     part.for_each_client(|_, client| {

@@ -15,7 +15,7 @@ use crate::{
     base::{source::FileSpan, version::VersionSet},
 };
 
-/// What is known about the release of a Java client.
+/// The release of a Java client, and its certainty.
 pub(crate) enum ClientRelease {
     /// It is one of these, for this reason.
     Among(VersionSet, Arc<str>),

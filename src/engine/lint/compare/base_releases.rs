@@ -84,7 +84,8 @@ impl BaseReleases {
             let services =
                 identities.map(|identity| identity.is_service_named.then(|| identity.service_name().short));
             if let [service] = sorted_unique(services)[..] {
-                let (applied, clues) = (Arc::make_mut(&mut applied), ReleaseClues::default());
+                let applied = Arc::make_mut(&mut applied);
+                let clues = ReleaseClues::default();
                 self.lookup.apply_service_release(applied, &[previous], service, &clues, &mut NoNotices)?;
             }
         }

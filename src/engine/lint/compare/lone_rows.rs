@@ -11,7 +11,7 @@ use crate::{analysis::rows::ListedClient, base::source::Span, kafka::Role};
 /// The file, the place and the role of a call that creates clients.
 type Call<'a> = (&'a str, Option<Span>, Option<Role>);
 
-/// What a row is that only one revision has.
+/// The kind of a row that only one revision has.
 #[derive(Clone, Copy)]
 pub(super) enum LoneRow {
     Client,
