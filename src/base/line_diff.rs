@@ -28,9 +28,9 @@ impl LineSet {
         Self(significant_lines(source).texts.into_iter().collect())
     }
 
-    /// Returns the percentage of the longer text that both have.
-    pub(crate) fn similarity(&self, other: &Self) -> usize {
-        100 * self.0.intersection(&other.0).count() / self.0.len().max(other.0.len()).max(1)
+    /// Returns the percentage of these lines that `other` has too.
+    pub(crate) fn percent_in(&self, other: &Self) -> usize {
+        100 * self.0.intersection(&other.0).count() / self.0.len().max(1)
     }
 }
 

@@ -130,9 +130,12 @@ fn the_reason_for_another_file_does_not_extend_a_moved_entry() {
 #[test]
 fn only_the_successor_of_a_missing_file_takes_its_fields() {
     let first = json!({ "until": "9998-01-31", "reason": "first" });
-    let other = "bootstrap.servers=pay:9092\nacks=1\nclient.id=pay\nlinger.ms=20\n";
+    let old = format!("{WEAK}client.id=orders\n");
+    let longer = format!("{old}# a\n# b\n# c\nlinger.ms=5\n");
+    let other = "bootstrap.servers=pay:9092\nacks=1\nclient.id=pay\n";
     let reasons = |files: &[(&str, &str)], is_committed: bool| {
         let project = project(&[entry(&first)]);
+        project.write(FILE, &old);
         project.commit();
         std::fs::remove_file(project.path().join(FILE)).unwrap();
         for (path, text) in files {
@@ -147,7 +150,7 @@ fn only_the_successor_of_a_missing_file_takes_its_fields() {
 
     for is_committed in [false, true] {
         assert_eq!(reasons(&[("pay/producer.properties", other)], is_committed), ["second"]);
-        let copies = [("a/producer.properties", WEAK), ("payments/producer.properties", WEAK)];
+        let copies = [("a/producer.properties", &*longer), ("payments/producer.properties", &longer)];
         assert_eq!(reasons(&copies, is_committed), ["first", "second"]);
     }
 }
@@ -160,4 +163,16 @@ fn an_old_file_is_no_successor() {
     project.git(&["rm", "-q", FILE]);
     output(&project, "check --write-baseline", 0);
     assert_eq!(entries(&project), [entry(&json!({ "path": "a/producer.properties" }))]);
+}
+
+#[test]
+fn a_file_that_git_never_had_keeps_its_date_in_a_move() {
+    let project = project(&[entry(&json!({ "until": "9999-01-31" }))]);
+    std::fs::remove_file(project.path().join(FILE)).unwrap();
+    project.write("a/producer.properties", WEAK);
+    output(&project, "check --write-baseline", 0);
+    assert_eq!(
+        entries(&project),
+        [entry(&json!({ "path": "a/producer.properties", "until": "9999-01-31" }))]
+    );
 }

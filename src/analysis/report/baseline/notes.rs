@@ -1,6 +1,6 @@
 //! Keeps the notes of a baseline with their entries, while it is matched and written.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::{
     Baseline, BaselineRoot, Known, baseline_entries,
@@ -103,6 +103,10 @@ impl Baseline {
             found = Some(note);
         }
         found
+    }
+
+    pub(crate) fn paths(&self) -> HashSet<&str> {
+        self.entries.keys().map(Known::path).collect()
     }
 
     /// Returns the paths of the missing files whose entries have notes.

@@ -14,8 +14,8 @@ use crate::{
     workspace::git::{existed_together, last_contents},
 };
 
-/// The threshold that git uses for a rename.
-const MIN_SIMILARITY: usize = 50;
+/// The share of its lines that a file keeps in a move.
+const MIN_PERCENT_KEPT: usize = 50;
 
 /// Pairs each missing file that has a note with the most similar of the new files that have findings.
 pub(super) fn find_moves(earlier: &Baseline, root: &BaselineRoot, report: &Report, here: &Path) -> Moves {
@@ -27,17 +27,21 @@ pub(super) fn find_moves(earlier: &Baseline, root: &BaselineRoot, report: &Repor
 
     let with_findings = sorted_unique(report.findings.iter().map(|finding| finding.file));
     let sources = with_findings.into_iter().map(|file| report.file(file).source());
-    let current: Vec<_> = sources
+    let known = earlier.paths();
+    let mut current: Vec<_> = sources
         .map(|source| (source.name(), root.relative_path(source.name()), LineSet::of(source)))
         .collect();
+    current.retain(|(_, path, _)| !known.contains(path.as_str()));
 
     let mut pairs = Vec::new();
     for old in missing {
-        let Some(bytes) = last_contents(here, &root.absolute_path(old)) else { continue };
-        let old_lines = LineSet::of(&Source::new(old, bytes));
+        let old_lines =
+            last_contents(here, &root.absolute_path(old)).map(|bytes| LineSet::of(&Source::new(old, bytes)));
         for (name, new, lines) in &current {
-            let similarity = old_lines.similarity(lines);
-            if similarity >= MIN_SIMILARITY {
+            // Without the old text, as in a shallow clone, the path decides. A lost date would make an exception permanent.
+            let kept = old_lines.as_ref().map_or(MIN_PERCENT_KEPT, |old| old.percent_in(lines));
+            if kept >= MIN_PERCENT_KEPT {
+                let similarity = (kept, old_lines.as_ref().map(|old| lines.percent_in(old)));
                 pairs.push((Reverse(similarity), strsim::levenshtein(old, new), old, new, *name));
             }
         }
