@@ -92,13 +92,15 @@ fn a_protocol_that_no_reader_finds_gets_the_notice_too() {
 #[test]
 fn an_id_with_a_slip_gets_its_notice_only_if_it_can_be_committed() {
     let file = |id: &str| format!("bootstrap.servers=k:9092\ngroup.id={id}\n");
-    let project = staged(
-        &[CLIENT, ("consumer.properties", &file("dues"))],
-        &[("consumer.properties", &file("dues # shared with billing"))],
-    );
-    for (flags, status) in [("", 1), ("--fail-on never", 0)] {
-        let run = run_hook(&project, flags);
-        run.assert_status(status);
-        assert_eq!((run.out + &run.err).contains("id changed"), status == 0);
+    for slip in ["dues # shared with billing", "dues\\\nclient.id=x"] {
+        let project = staged(
+            &[CLIENT, ("consumer.properties", &file("dues"))],
+            &[("consumer.properties", &file(slip))],
+        );
+        for (flags, status) in [("", 1), ("--fail-on never", 0)] {
+            let run = run_hook(&project, flags);
+            run.assert_status(status);
+            assert_eq!((run.out + &run.err).contains("id changed"), status == 0);
+        }
     }
 }

@@ -64,7 +64,7 @@ fn changed_id(old: &ListedClient, now: &ListedClient, run: &Run) -> Option<GateN
     let (before, after) = (old.connection.id.as_ref()?, now.connection.id.as_ref()?);
     // Two clients that only share their role are also a pair.
     let stays = old.id() == now.id() || old.path == now.path;
-    if !stays || !before.differs_from(after) || after.line.as_ref().is_some_and(|at| awaits_fix(at, run)) {
+    if !stays || !before.differs_from(after) || after.line.as_ref().is_some_and(|at| is_blocked(at, run)) {
         return None;
     }
 
@@ -87,12 +87,14 @@ fn changed_id(old: &ListedClient, now: &ListedClient, run: &Run) -> Option<GateN
     Some(GateNotice::new("id-changed", path_of(after.line.as_ref(), now), message))
 }
 
-/// Whether a slip in a line, such as an inline comment, blocks the change. The id in that line will never run.
-fn awaits_fix(line: &FileSpan, run: &Run) -> bool {
-    let is_at_line = |at: &FileSpan| at.source.name() == line.source.name() && at.line() == line.line();
-    run.report.findings.iter().any(|finding| {
-        finding.fix.is_some() && finding.at.as_ref().is_some_and(is_at_line) && run.is_failed_by(finding)
-    })
+/// Whether a finding in an entry, such as an inline comment, blocks the change. That id may then never run.
+fn is_blocked(entry: &FileSpan, run: &Run) -> bool {
+    let lines = entry.line()..=entry.source.line_at(entry.span.end);
+    let is_in_entry = |at: &FileSpan| at.source.name() == entry.source.name() && lines.contains(&at.line());
+    run.report
+        .findings
+        .iter()
+        .any(|finding| finding.at.as_ref().is_some_and(is_in_entry) && run.is_failed_by(finding))
 }
 
 /// Cuts an id before any text that a trailing comment or a joined line may have added.
