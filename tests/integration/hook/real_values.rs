@@ -1,7 +1,7 @@
 //! The table of changed values shows only values with which a client ran.
 
 use super::{
-    CLIENT, HOOK, staged,
+    CLIENT, DELETED, HOOK, staged,
     value_changes::{edited, table},
 };
 
@@ -180,7 +180,11 @@ fn a_client_that_fails_on_an_assumed_release_has_no_old_values() {
     let file = |lines: &str| format!("bootstrap.servers=k:9092\nenable.idempotence=true\n{lines}");
     let project = staged(&[(FILE, &file("acks=1\n"))], &[(FILE, &file("acks=all\n"))]);
     let rows = table(&project, "");
-    assert!(matches!(&rows[..], [row] if row.starts_with("producer now starts assumed")), "{rows:?}");
+    let [start, others] = &rows[..] else { panic!("{rows:?}") };
+    assert!(
+        start.starts_with("producer now starts assumed") && others.starts_with("Not compared"),
+        "{rows:?}"
+    );
 }
 
 #[test]
@@ -200,4 +204,75 @@ fn a_renamed_client_has_no_old_values_in_an_environment_that_lacked_it() {
     let rows = table(&project, "");
     assert!(rows.iter().any(|row| row.starts_with("new environment")), "{rows:?}");
     assert!(!rows.iter().any(|row| row.contains("ci:9092")), "{rows:?}");
+}
+
+#[test]
+fn a_file_without_a_role_gets_no_defaults_from_an_upgrade() {
+    let file = ("kafka.properties", "bootstrap.servers=k:9092\n");
+    let project = staged(&[("ackward.toml", "client = '2.8.2'\n"), file], &[CLIENT]);
+    assert_eq!(table(&project, ""), [""; 0]);
+}
+
+/// Returns a class that creates a producer from the map that `start` gives, with more `statements`.
+fn class(name: &str, start: &str, statements: &str) -> String {
+    format!(
+        "import org.apache.kafka.clients.producer.*;\nclass {name} {{ Object open() {{\n\
+         var p = new java.util.Properties();\n{statements}\nreturn new KafkaProducer<>({start}, a, b); }} }}\n"
+    )
+}
+
+#[test]
+fn clients_in_code_that_share_only_their_role_are_not_compared() {
+    let put = |key: &str, value: &str| format!("p.put(\"{key}\", \"{value}\");\n");
+    let old = put("bootstrap.servers", "k:9092") + &put("linger.ms", "5");
+    let new =
+        put("bootstrap.servers", "other:9092") + &put("batch.size", "7") + &"// another job\n".repeat(20);
+    let before = [CLIENT, ("src/main/java/Mail.java", &class("Mail", "p", &old))];
+    let project = staged(
+        &before,
+        &[("src/main/java/Mail.java", DELETED), ("src/main/java/Audit.java", &class("Audit", "p", &new))],
+    );
+    let rows = table(&project, "");
+    assert!(rows.len() == 2 && rows.iter().all(|row| row.contains(" producer ")), "{rows:?}");
+
+    let project =
+        staged(&before, &[("src/main/java/Mail.java", &class("Mail", "p", &new).replace("open", "start"))]);
+    assert!(table(&project, "").iter().any(|row| row.starts_with("batch.size 16384 → 7")));
+}
+
+#[test]
+fn a_call_that_gets_other_unread_settings_is_not_compared() {
+    let path = "src/main/java/Mail.java";
+    let before = [CLIENT, (path, &class("Mail", "Library.local()", ""))];
+    let project = staged(&before, &[(path, &class("Mail", "Library.cloud()", ""))]);
+    assert_eq!(table(&project, ""), [format!("Not compared: changed Kafka settings in 1 file: {path}:5")]);
+    assert_eq!(table(&staged(&before, &[(path, &class("Mail", "Library.local()", "// note"))]), ""), [""; 0]);
+}
+
+#[test]
+fn code_may_set_the_key_of_a_serializer_by_its_constant() {
+    let path = "src/main/java/Mail.java";
+    let code = |key: &str| {
+        class("Mail", "p", &format!("p.put(\"bootstrap.servers\", \"k:9092\");\np.put({key}, \"http://r\");"))
+    };
+    let constant = "io.confluent.kafka.serializers.KafkaAvroSerializerConfig.SCHEMA_REGISTRY_URL_CONFIG";
+    let project = staged(&[CLIENT, (path, &code("\"schema.registry.url\""))], &[(path, &code(constant))]);
+    assert!(!table(&project, "").concat().contains("unset"));
+}
+
+#[test]
+fn a_default_consumer_without_a_listener_is_only_new_settings() {
+    let path = "src/main/resources/application.properties";
+    let producer = "spring.kafka.producer.acks=all\n";
+    let both = format!("{producer}spring.kafka.consumer.group-id=a\n");
+    let listener = "import org.springframework.kafka.annotation.KafkaListener;\n\
+                    class Reader { @KafkaListener(topics = \"t\") void read(String text) {} }\n";
+    let before =
+        [CLIENT, ("pom.xml", "<project><artifactId>orders</artifactId></project>\n"), (path, producer)];
+    for (code, row) in
+        [("class Reader {}\n", "new consumer settings 3.9.1"), (listener, "new consumer 3.9.1")]
+    {
+        let rows = table(&staged(&before, &[(path, &both), ("src/main/java/Reader.java", code)]), "");
+        assert!(rows[0].starts_with(row), "{rows:?}");
+    }
 }

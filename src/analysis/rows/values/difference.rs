@@ -92,7 +92,9 @@ fn change_of(values: [Option<&RowValue>; 2], sides: &[Side<'_>; 2]) -> Option<Ch
     let [before, now] = sides.each_ref().map(|side| side.row);
     let is_release_guessed = before.is_release_assumed != now.is_release_assumed
         || (now.is_release_assumed && before.releases != now.releases);
-    let has_other_keys = is_release_guessed || before.role != now.role;
+    // A file without a role may not reach any client that has the defaults of a release.
+    let lacks_defaults = now.role.is_none() && sides[0].values.release != sides[1].values.release;
+    let has_other_keys = is_release_guessed || lacks_defaults || before.role != now.role;
     let is_one_sided = key.id().is_some() && (old.is_none() || new.is_none());
     if has_other_keys && (!is_written || is_one_sided) {
         return None;
@@ -143,7 +145,9 @@ fn has_effect(values: [&RowValue; 2], sides: &[Side<'_>; 2]) -> bool {
 impl Side<'_> {
     /// Returns this side's `value` with its secrets. `other` is that of the other side.
     fn show(&self, key: &Key, value: Option<&RowValue>, other: Option<&RowValue>) -> ShownValue {
-        if key.id().is_none() && self.values.is_open && !value.is_some_and(|value| value.is_set) {
+        // Code names a plug-in's key by a constant of that plug-in, which no table has.
+        let may_set_other_keys = self.values.is_open || (self.row.call.is_some() && value.is_none());
+        if key.id().is_none() && may_set_other_keys && !value.is_some_and(|value| value.is_set) {
             return ShownValue::Unknown;
         }
         let Some(value) = value else {

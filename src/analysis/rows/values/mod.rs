@@ -9,8 +9,11 @@ use std::collections::{BTreeMap, HashSet};
 pub(crate) use self::difference::{ChangedValue, ShownValue};
 use self::value::{RowValue, State};
 use crate::{
-    base::source::FileSpan,
-    input::client::{Client, ClientEntry, LayeredClient},
+    base::{source::FileSpan, version::Version},
+    input::{
+        client::{Client, ClientEntry, LayeredClient},
+        layout::is_source_code,
+    },
     kafka::KeyId,
     model::{
         effective::{Setting, StartupVerdict, UsedFeatures},
@@ -23,12 +26,14 @@ use crate::{
 pub(crate) struct ClientValues {
     values: Vec<RowValue>,
     features: UsedFeatures,
-    /// The call that creates the client, if it is built in code.
+    /// The first release that gave the values. A row without a role lists none itself.
+    release: Version,
+    /// The call that creates the client, or the map that it is inferred from, if it is built in code.
     pub(crate) call: Option<FileSpan>,
     /// Whether a syntax error leaves it open that there is a client at all.
     pub(crate) is_garbled: bool,
     /// Whether a source that was not read may set any key.
-    is_open: bool,
+    pub(crate) is_open: bool,
     /// The lines whose effect the values show, including those that a later line overrides.
     known_lines: Vec<FileSpan>,
     /// The lines of the unknown values. Two of those look equal, whatever their lines say.
@@ -51,6 +56,13 @@ fn lines_of(client: &Client, shown: &[ClientEntry<'_>]) -> Vec<FileSpan> {
         lines.extend(at.overridden.as_deref().cloned());
     }
     lines
+}
+
+fn is_built_in_code(client: &Client) -> bool {
+    client.layered().is_some_and(|layered| {
+        layered.code.call.is_some()
+            || (layered.inference.is_some() && is_source_code(layered.file.file_name()))
+    })
 }
 
 fn add_lines(lines: &mut Vec<FileSpan>, others: &[FileSpan]) {
@@ -76,12 +88,9 @@ impl ClientValues {
 
         Self {
             values,
+            release: client.effective.version,
             features: UsedFeatures::of(&client.effective),
-            call: client
-                .configured
-                .layered()
-                .and_then(|layered| layered.code.call.as_ref())
-                .and(client.configured.site()),
+            call: if is_built_in_code(client.configured) { client.configured.site() } else { None },
             is_garbled: client.effective.construction().verdict == StartupVerdict::Refuses
                 && client.configured.has_parse_error(),
             is_open: client.effective.settings.iter().any(Setting::is_unread),

@@ -4,7 +4,11 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::{analysis::rows::ListedClient, base::sort::group_by_key};
+use crate::{
+    analysis::rows::ListedClient,
+    base::sort::group_by_key,
+    input::{client::EvidenceLevel, layout::is_source_code},
+};
 
 /// The environment of a client that has no settings for a named one.
 pub(super) const DEFAULT_ENVIRONMENT: &str = "default";
@@ -79,7 +83,27 @@ pub(super) fn running_pairs<'a>(
     revisions: [&'a [ListedClient]; 2],
     pairs: &[[&'a ListedClient; 2]],
 ) -> Vec<[&'a ListedClient; 2]> {
-    with_gained_roles(revisions, paired_by_id(revisions, pairs))
+    let mut pairs = paired_by_id(revisions, pairs);
+    pairs.retain(|[old, now]| !share_only_a_role(old, now));
+    with_gained_roles(revisions, pairs)
+}
+
+/// Whether nothing but the role links two rows in code. One may replace the other, but its values did not change.
+fn share_only_a_role(old: &ListedClient, now: &ListedClient) -> bool {
+    let is_in_code = |row: &ListedClient| row.call.is_some() || is_inferred_from_code(row);
+    if !is_in_code(old) || !is_in_code(now) {
+        return false;
+    }
+    let is_same_call = old.path == now.path && old.call.is_some() && now.call.is_some();
+    let has_same_ids = !old.own_ids.is_empty() && old.own_ids == now.own_ids;
+    !is_same_call
+        && !has_same_ids
+        && old.identity.name != now.identity.name
+        && old.settings_hash != now.settings_hash
+}
+
+fn is_inferred_from_code(row: &ListedClient) -> bool {
+    matches!(row.evidence, EvidenceLevel::Inferred(_)) && is_source_code(&row.path)
 }
 
 /// Pairs the clients in code that keep their file and their ids. Those of one method are otherwise paired by position.

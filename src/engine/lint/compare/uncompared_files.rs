@@ -49,8 +49,10 @@ pub(super) fn uncompared_files(
             changed[side].retain(|setting| !lines.is_some_and(|lines| lines.contains(&setting.line)));
         }
         let [removed, added] = changed;
-        let lines = sorted_unique(added.iter().map(|setting| setting.line));
-        (!removed.is_empty() || !added.is_empty()).then(|| UncomparedFile { path: file.name().into(), lines })
+        let calls = compared.unread_edits.iter().filter(|call| call.source.name() == file.name());
+        let lines =
+            sorted_unique(added.iter().map(|setting| setting.line).chain(calls.map(|call| call.line())));
+        (!removed.is_empty() || !lines.is_empty()).then(|| UncomparedFile { path: file.name().into(), lines })
     });
     let mut uncompared: Vec<_> = uncompared.collect();
     uncompared.sort_by(|a, b| a.path.cmp(&b.path));

@@ -21,7 +21,7 @@ use crate::{
         version::VersionSet,
     },
     input::client::EvidenceLevel,
-    kafka::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role},
 };
 
 /// The changes of the clients, and the lines whose effect they show.
@@ -30,6 +30,8 @@ pub(super) struct ComparedClients<'a> {
     pub(super) changes: Vec<ClientChange>,
     /// The lines of each revision that belong to a compared value, or to a client that is listed as a whole.
     lines: [Vec<&'a [FileSpan]>; 2],
+    /// The edited calls that give their clients settings which were not read.
+    pub(super) unread_edits: Vec<&'a FileSpan>,
     /// Whether a chart or an overlay changes a client.
     pub(super) has_rendered_change: bool,
 }
@@ -46,6 +48,10 @@ impl<'a> ComparedClients<'a> {
         let pairs = &with_merged_environments(before, &running_pairs([before, now], pairs));
         let continuing = compared.add_pairs(pairs, &Deployments::of(before, now));
         compared.add_lone_rows([before, now], &continuing, lines);
+        let values =
+            continuing.iter().filter(|[_, now]| is_listed(now)).filter_map(|[_, now]| now.values.as_ref());
+        let calls = values.filter(|values| values.is_open).filter_map(|values| values.call.as_ref());
+        compared.unread_edits = calls.filter(|call| lines.is_new(call)).collect();
         if compared.changes.is_empty() {
             return compared;
         }
@@ -141,6 +147,11 @@ impl<'a> ComparedClients<'a> {
 
     fn add_lines(&mut self, side: usize, row: &'a ListedClient, change: Option<&ClientChange>) {
         let Some(values) = &row.values else { return };
+        // The client may have run on its real release, so a row about its start says nothing of its other lines.
+        if change.is_some_and(|change| change.fails_to_start == [true, false] && change.is_release_assumed[0])
+        {
+            return;
+        }
         self.lines[side].push(values.known_lines());
         if change.is_some_and(|change| {
             change.status != ChangeStatus::Changed || change.fails_to_start != [false; 2]
@@ -192,7 +203,7 @@ fn entry_of(row: &ListedClient, status: ChangeStatus) -> ClientChange {
         label: label_of(row).into(),
         id: row.id(),
         call: row.call.is_some().then(|| row.location()),
-        is_inferred: matches!(row.evidence, EvidenceLevel::Inferred(_)),
+        is_inferred: matches!(row.evidence, EvidenceLevel::Inferred(_)) || lacks_listener(row),
         role: row.role,
         environments: row.environments.clone(),
         all_environments: Vec::new(),
@@ -203,6 +214,12 @@ fn entry_of(row: &ListedClient, status: ChangeStatus) -> ClientChange {
         fails_to_start: [false; 2],
         settings: Vec::new(),
     }
+}
+
+/// Whether a row is an application's default consumer, of which only the settings are known to exist.
+fn lacks_listener(row: &ListedClient) -> bool {
+    let is_default = row.application.is_some() && row.call.is_none() && row.identity.endpoint.is_none();
+    is_default && row.role == Some(Role::Consumer) && row.listeners.is_empty()
 }
 
 /// Returns the name of a row's service, or its path if that name is only a directory that most projects have.
