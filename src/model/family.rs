@@ -30,8 +30,8 @@ const AMBIGUOUS_KEYS: [&str; 10] = [
 
 /// Evidence about a file's client family that does not come from its contents.
 pub(crate) struct FamilyHints<'a> {
-    /// The client family that the user selected for plain configuration files, if any.
-    pub(crate) requested: Option<Family>,
+    /// Returns the client family that the user selected for a plain file or part, if any.
+    pub(crate) requested: &'a dyn Fn(&Client) -> Option<Family>,
     pub(crate) role: Option<Role>,
     pub(crate) is_complete: bool,
     /// Whether the user passed this file explicitly.
@@ -122,7 +122,7 @@ impl FamilyHints<'_> {
         };
 
         // The requested family decides first.
-        match self.requested {
+        match (self.requested)(client) {
             Some(Family::Java) => return java_sections(),
             Some(Family::Librdkafka) | None
                 if kcat::is_config_name(client.file_name()) && keys().any(is_librdkafka_property) =>
@@ -179,7 +179,7 @@ impl FamilyHints<'_> {
                 && file.parts().iter().all(|part| part.layered().is_none_or(LayeredClient::is_plain))
                 && !file.document().has_parse_error()
         };
-        if !is_dotnet && (self.requested == Some(Family::Java) || !is_candidate()) {
+        if !is_dotnet && ((self.requested)(file.whole()) == Some(Family::Java) || !is_candidate()) {
             return Vec::new();
         }
 
@@ -199,7 +199,8 @@ impl FamilyHints<'_> {
     ) -> Option<ClientLibrary> {
         let count = |test: fn(&str) -> bool| section.keys().filter(|key| test(key)).count();
         let has_rdkafka_name = mentions_rdkafka(section.name) || mentions_rdkafka(client.file_name());
-        let is_indicated = is_dotnet || has_rdkafka_name || self.requested == Some(Family::Librdkafka);
+        let is_indicated =
+            is_dotnet || has_rdkafka_name || (self.requested)(client) == Some(Family::Librdkafka);
         let is_java = count(is_java_only_key) > 0;
         match count(is_librdkafka_property) {
             1.. if is_indicated => Some(ClientLibrary::Librdkafka),

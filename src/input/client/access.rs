@@ -15,7 +15,7 @@ use crate::{
     },
     input::document::{
         ClientIdentity, ClientKind, ClientMetadata, Container, DeclaredReleases, Document, FrameworkSetting,
-        Gap, Syntax,
+        Gap, RequestedReleases, Syntax,
     },
     kafka::key,
 };
@@ -141,8 +141,11 @@ impl Client {
 
     /// Whether the client's release comes from an inventory, so that `client` does not apply to it.
     pub(crate) fn has_listed_release(&self) -> bool {
-        let listed = self.metadata().and_then(|metadata| metadata.listed.as_ref());
-        listed.is_some_and(|listed| !listed.releases.of_family(self.family()).is_empty())
+        self.listed_releases().is_some_and(|listed| !listed.releases.of_family(self.family()).is_empty())
+    }
+
+    pub(crate) fn listed_releases(&self) -> Option<&RequestedReleases> {
+        self.metadata()?.listed.as_ref()
     }
 
     /// Whether the client also receives settings from another source.

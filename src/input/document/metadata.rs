@@ -3,7 +3,10 @@
 use std::{borrow::Cow, fmt};
 
 use super::because::Because;
-use crate::{base::source::Span, base::version::VersionSet};
+use crate::{
+    base::source::Span,
+    base::version::{Family, VersionSet},
+};
 
 /// The facts that the enclosing file provides about a client, other than its entries.
 ///
@@ -21,8 +24,8 @@ pub struct ClientMetadata {
     pub reader: Option<ClientKind>,
     /// The Kafka releases that the file declares for the client.
     pub release: Option<DeclaredReleases>,
-    /// The releases of any library that an inventory lists for the client's service. They replace `client`.
-    pub(crate) listed: Option<DeclaredReleases>,
+    /// The value of `client` that an inventory gives the client's service, in place of that of its file.
+    pub(crate) listed: Option<RequestedReleases>,
     /// Whether the client also receives settings from another source, such as an operator or another file.
     pub is_completed: bool,
     /// The application profile that the client is limited to, such as `prod`.
@@ -67,6 +70,17 @@ pub struct DeclaredReleases {
     pub releases: VersionSet,
     /// A short description of the declaration, such as `spec.version 3.9.1`.
     pub because: String,
+}
+
+/// A value of `client`, which may name releases of several libraries.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RequestedReleases {
+    pub(crate) releases: VersionSet,
+    /// The flag or the line that has the value.
+    pub(crate) because: String,
+    pub(crate) is_flag: bool,
+    /// The libraries for which it names a newer release than all known ones.
+    pub(crate) newer: Vec<Family>,
 }
 
 /// A setting that a framework, image or operator supplies. The file's entries take precedence over it.

@@ -49,6 +49,7 @@ pub(crate) use self::identity::{
 };
 pub(crate) use self::joined_lines::JoinedLines;
 pub(crate) use self::key_index::KeyIndex;
+pub(crate) use self::metadata::RequestedReleases;
 pub use self::metadata::{ClientKind, ClientMetadata, Container, DeclaredReleases, FrameworkSetting};
 pub use self::problem::{SyntaxKind, SyntaxProblem};
 pub use self::record::{MAX_OFFSET, Nested, Separator};

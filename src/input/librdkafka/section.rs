@@ -109,7 +109,7 @@ impl<'a> Section<'a> {
         client.metadata = ClientMetadata {
             name: configured.file_name().into(),
             holder: self.holder,
-            listed: configured.metadata().and_then(|metadata| metadata.listed.clone()),
+            listed: configured.listed_releases().cloned(),
             ..client.metadata
         };
         client

@@ -5,17 +5,14 @@
 
 use crate::{
     base::version::Family,
-    engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, release_spec::ReleaseSpec, task::Task},
+    engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, task::Task},
     input::{
         assembly::Files,
         client::{Client, ClientLibrary, Inference, LayeredClient, ParsedFile, ReleaseSource, attach},
-        document::DeclaredReleases,
+        document::{DeclaredReleases, RequestedReleases},
     },
     model::family::FamilyHints,
-    workspace::{
-        build_files::bindings::{SelectedRelease, release_of},
-        project::SettingSource,
-    },
+    workspace::build_files::bindings::{SelectedRelease, release_of},
 };
 
 /// Returns the file with its non-Java clients attached as parts, or `None` if it has none.
@@ -26,8 +23,7 @@ pub(super) fn assign_families(
     files: &Files,
 ) -> Option<ParsedFile> {
     let applied = &task.applied;
-    let spec = &applied.settings.client;
-    let requested = applied.requested_releases();
+    let of_file = applied.request();
 
     let detect = |library| {
         if lookup.isolated {
@@ -41,15 +37,11 @@ pub(super) fn assign_families(
         if client.library == ClientLibrary::Java {
             return;
         }
-        let because = match &spec.by {
-            SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
-            by => by.to_string(),
-        };
-        let DeclaredReleases { releases, because } =
-            client.metadata.listed.clone().unwrap_or(DeclaredReleases { releases: requested, because });
-        let releases = releases.of_family(client.library.family());
-        choose_release(client, DeclaredReleases { releases, because }, detect);
-        if ReleaseSpec::is_newer_than_tables(&spec.value, client.library.family()) {
+        let family = client.library.family();
+        let RequestedReleases { releases, because, newer, .. } =
+            client.metadata.listed.as_ref().unwrap_or(&of_file).clone();
+        choose_release(client, DeclaredReleases { releases: releases.of_family(family), because }, detect);
+        if newer.contains(&family) {
             client.release_source = ReleaseSource::Newer;
         }
     };
@@ -68,12 +60,8 @@ pub(super) fn assign_families(
         return None;
     }
 
-    // A project's Java release does not rule out other clients in the project.
-    let only_family = if requested.families().count() == 1 { requested.families().next() } else { None };
     let hints = FamilyHints {
-        requested: only_family.filter(|family| {
-            !family.is_go() && (*family != Family::Java || matches!(spec.by, SettingSource::Flag(_)))
-        }),
+        requested: &|client| requested_family(client.listed_releases().unwrap_or(&of_file)),
         role: applied.role.as_ref().map(|(role, _)| *role),
         is_complete: applied.complete,
         is_named: task.input.named,
@@ -81,6 +69,13 @@ pub(super) fn assign_families(
         uses_librdkafka: &|| detect(ClientLibrary::Librdkafka).is_some(),
     };
     hints.apply(file, finish)
+}
+
+/// Returns the family that a value of `client` selects for plain files.
+fn requested_family(request: &RequestedReleases) -> Option<Family> {
+    let [family] = request.releases.families().collect::<Vec<_>>()[..] else { return None };
+    // A project's Java release does not rule out other clients in the project.
+    (!family.is_go() && (family != Family::Java || request.is_flag)).then_some(family)
 }
 
 fn choose_release(

@@ -96,7 +96,6 @@ fn with_release(mut metadata: ClientMetadata, part: &Client, service: &FileSetti
         metadata.release =
             Some(DeclaredReleases { releases, because: service.releases_for(part).because.to_string() });
     }
-    let because = service.settings.client.by.to_string();
-    metadata.listed = Some(DeclaredReleases { releases: service.requested_releases(), because });
+    metadata.listed = Some(service.request());
     metadata
 }

@@ -15,7 +15,7 @@ use crate::{
     },
     input::{
         client::{Client, ClientLibrary, LayeredClient, ParsedFile, ReleaseSource},
-        document::ClientKind,
+        document::{ClientKind, RequestedReleases},
     },
     kafka::Role,
     workspace::project::{Project, Selection, SettingSource, Settings},
@@ -221,7 +221,12 @@ impl FileSettings {
     /// Returns the releases at which a comparison of releases can start. It reads a partial version as its newest patch, so
     /// those that are checked only because they may be meant are left out.
     pub(crate) fn releases_to_compare(&self, file: &ParsedFile) -> ReleaseSelection {
-        let mut selection = self.releases_for_file(file);
+        self.releases_to_compare_for(file.clients())
+    }
+
+    /// Like [`Self::releases_to_compare`], for some of a file's clients.
+    pub(crate) fn releases_to_compare_for(&self, clients: &[Client]) -> ReleaseSelection {
+        let mut selection = self.releases_for_all(clients);
         let ReleaseCertainty { named, in_doubt, added_by_build, .. } = self.certainty;
         if selection.clients.overlaps(named) {
             selection.clients = selection.clients.difference(in_doubt.difference(added_by_build));
@@ -245,6 +250,19 @@ impl FileSettings {
     pub(crate) fn requested_releases(&self) -> VersionSet {
         let requested = ReleaseSpec::parse(&self.settings.client.value).ok();
         requested.filter(|clients| !clients.assumed).map_or(VersionSet::NONE, |clients| clients.set)
+    }
+
+    /// Describes the value of `client`.
+    pub(crate) fn request(&self) -> RequestedReleases {
+        let spec = &self.settings.client;
+        let releases = self.requested_releases();
+        let (because, is_flag) = match &spec.by {
+            SettingSource::Flag(flag) => (format!("{flag} {}", spec.value.trim()), true),
+            by => (by.to_string(), false),
+        };
+        let newer =
+            releases.families().filter(|family| ReleaseSpec::is_newer_than_tables(&spec.value, *family));
+        RequestedReleases { releases, because, is_flag, newer: newer.collect() }
     }
 
     /// Returns the role that a pipeline gives the file.
@@ -289,6 +307,9 @@ impl FileSettings {
     pub(crate) fn is_release_newer(&self, part: &Client) -> bool {
         match part.non_java() {
             Some(client) => client.release_source == ReleaseSource::Newer,
+            None if part.has_listed_release() => {
+                part.listed_releases().is_some_and(|listed| listed.newer.contains(&Family::Java))
+            }
             None => {
                 self.build.is_release_newer
                     && matches!(
