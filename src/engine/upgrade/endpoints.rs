@@ -62,6 +62,20 @@ impl UpgradeEndpoints {
         Ok([release_in_use(&read_as, file)?, self.to.unwrap_or(Version::newest_of(family))])
     }
 
+    /// Returns the current release of each client of a file whose oldest release is `of_file`.
+    pub(super) fn of_clients(&self, task: &Task, parsed: &ParsedFile, of_file: Version) -> Vec<Version> {
+        #[cfg(feature = "system")]
+        if self.before.is_some() {
+            return vec![of_file; parsed.clients().len()];
+        }
+        let own = |client| {
+            let mut read_as = task.applied.releases_to_compare_for(std::slice::from_ref(client));
+            read_as.clients = read_as.clients.of_family(of_file.family());
+            release_in_use(&read_as, &task.input.shown).unwrap_or(of_file)
+        };
+        parsed.clients().iter().map(own).collect()
+    }
+
     /// Returns the target release's client family if the file does not use that family, and `None` otherwise.
     pub(super) fn missing_family(&self, task: &Task, file: &ParsedFile) -> Option<Family> {
         self.to

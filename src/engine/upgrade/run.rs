@@ -92,7 +92,8 @@ pub struct LoadedUpgrade {
 struct UpgradeFile {
     task: Arc<Task>,
     classification: Classification,
-    from: Version,
+    /// The release in use, for each part. The services of one file may differ.
+    from: Vec<Version>,
     to: Version,
 }
 
@@ -234,6 +235,7 @@ impl Upgrade {
                 from,
                 &task.applied.client_because,
             ));
+            let from = endpoints.of_clients(&task, &parsed, from);
             files.push(UpgradeFile { task, classification, from, to });
         }
 
@@ -279,8 +281,8 @@ impl LoadedUpgrade {
     pub fn clients<'a>(&self, subjects: &'a [UpgradeSubject<'a>]) -> Vec<UpgradeCandidate<'a>> {
         let mut clients: Vec<UpgradeCandidate<'_>> = Vec::new();
         for UpgradeSubject { file, subject } in subjects {
-            let UpgradeFile { from, to, .. } = self.files[file.0];
-            for client_ref in ClientRef::all(subject, [from, to]) {
+            let UpgradeFile { from, to, .. } = &self.files[file.0];
+            for client_ref in ClientRef::all(subject, [from[subject.part], *to]) {
                 let is_first = clients.last().is_none_or(|last| {
                     !std::ptr::eq(last.client_ref.configured, client_ref.configured)
                         || last.client_ref.subject.role != subject.role
@@ -309,10 +311,12 @@ impl LoadedUpgrade {
         let UpgradeFile { task, classification, from, to } = &self.files[first.file.0];
         let parsed = &self.report.files[first.file].parsed;
         let file = File { id: first.file, parsed, classification };
-        let findings = self.context.findings_by_client(task, &file, [*from, *to].into_iter().collect());
+        let findings =
+            self.context.findings_by_client(task, &file, from.iter().chain([to]).copied().collect());
         let subjects = self.peers.for_file(parsed);
+        let oldest = from.iter().min().copied().unwrap_or(*to);
         let peers: Vec<ClientRef<'_>> =
-            subjects.iter().flat_map(|subject| ClientRef::all(subject, [*from, *to])).collect();
+            subjects.iter().flat_map(|subject| ClientRef::all(subject, [oldest, *to])).collect();
         clients.iter().map(|client| self.compare_client(client, clients, &peers, &file, &findings)).collect()
     }
 
@@ -326,7 +330,7 @@ impl LoadedUpgrade {
     ) -> ClientUpgrade<'a> {
         let UpgradeFile { task, from, to, .. } = &self.files[client.file.0];
         let client_ref = client.client_ref;
-        let from = *from;
+        let from = from[client_ref.subject.part];
         let to = *to;
 
         let client_findings = || findings.for_client(client_ref.subject);
@@ -453,13 +457,12 @@ impl LoadedUpgrade {
         }
     }
 
-    /// Returns the current and the target release. Each is `None` unless it is the same for all files.
+    /// Returns the current and the target release. Each is `None` unless it is the same for all clients.
     pub fn common_releases(&self) -> [Option<Version>; 2] {
-        let same = |end: fn(&UpgradeFile) -> Version| {
-            let first = end(self.files.first()?);
-            self.files.iter().all(|file| end(file) == first).then_some(first)
-        };
-        [same(|file| file.from), same(|file| file.to)]
+        let subjects = self.subjects();
+        let from = subjects.iter().map(|one| self.files[one.file.0].from[one.subject.part]).collect();
+        let to = self.files.iter().map(|file| file.to).collect();
+        [from, to].map(|releases: VersionSet| if releases.len() == 1 { releases.newest() } else { None })
     }
 }
 

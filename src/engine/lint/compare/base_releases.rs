@@ -87,6 +87,10 @@ impl BaseReleases {
                 let applied = Arc::make_mut(&mut applied);
                 let clues = ReleaseClues::default();
                 self.lookup.apply_service_release(applied, &[previous], service, &clues, &mut NoNotices)?;
+            } else if parsed.clients().iter().any(Client::has_listed_release) {
+                let because =
+                    "--from-base does not read the inventory for a file with several services".into();
+                return Err(Error::UnclearReleaseInUse { file: task.input.shown.clone(), because });
             }
         }
         let old = self.files.read(previous).ok().map(|bytes| Source::new(input.shown, bytes));
