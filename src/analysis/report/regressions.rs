@@ -49,16 +49,34 @@ pub(crate) fn match_in_place(before: Revision<'_>, now: Revision<'_>) -> Vec<Opt
         earlier.sort_by(|a, b| b.cmp(a));
     }
     let names = ClientNames::of(now.0);
-    let take_match = |(mut entry, finding): (Known, &Finding)| {
-        let reach = take(&mut entry.reach);
-        let at = unmatched.binary_search_by(|(earlier, _)| earlier.cmp(&entry)).ok()?;
-        let earlier = &mut unmatched[at].1;
-        let covers = |(severity, old, _): &(Severity, AffectedClients, usize)| {
-            *severity >= finding.severity && old.covers(&reach, names.in_use(finding.file))
+    let mut take_match =
+        |entry: &Known, reach: &AffectedClients, finding: &Finding, needs_same_clients: bool| {
+            let at = unmatched.binary_search_by(|(earlier, _)| earlier.cmp(entry)).ok()?;
+            let earlier = &mut unmatched[at].1;
+            let covers = |(severity, old, index): &(Severity, AffectedClients, usize)| {
+                *severity >= finding.severity
+                    && (!needs_same_clients || has_same_clients(&before.0.findings[*index], finding))
+                    && old.covers(reach, names.in_use(finding.file))
+            };
+            // A narrow finding must not use up the match of a wider one.
+            let equal = earlier.iter().rposition(|old| old.1 == *reach && covers(old));
+            equal.or_else(|| earlier.iter().rposition(covers)).map(|index| earlier.remove(index).2)
         };
-        // A narrow finding must not use up the match of a wider one.
-        let equal = earlier.iter().rposition(|old| old.1 == reach && covers(old));
-        equal.or_else(|| earlier.iter().rposition(covers)).map(|index| earlier.remove(index).2)
-    };
-    renamed_entries(now).map(take_match).collect()
+
+    let current: Vec<_> =
+        renamed_entries(now).map(|(mut entry, finding)| (take(&mut entry.reach), entry, finding)).collect();
+    let mut matches = vec![None; current.len()];
+    // A client keeps its own old finding, even if another client above it in the file now has an equal one.
+    for needs_same_clients in [true, false] {
+        for (matched, (reach, entry, finding)) in
+            matches.iter_mut().zip(&current).filter(|(matched, _)| matched.is_none())
+        {
+            *matched = take_match(entry, reach, finding, needs_same_clients);
+        }
+    }
+    matches
+}
+
+fn has_same_clients(a: &Finding, b: &Finding) -> bool {
+    a.subject.as_ref().zip(b.subject.as_ref()).is_some_and(|(a, b)| a.clients == b.clients)
 }

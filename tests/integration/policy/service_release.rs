@@ -180,15 +180,56 @@ fn each_container_of_one_file_has_its_own_release() {
     assert_eq!(failing(&project, "check"), ["requirement-not-met compose.yaml:5"]);
 }
 
+fn map(name: &str, file: &str, lines: &[&str]) -> String {
+    let lines = lines.join("\n    ");
+    format!(
+        "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\ndata:\n  {file}: |\n    {lines}\n"
+    )
+}
+
+fn java(name: &str) -> String {
+    map(name, "producer.properties", &["bootstrap.servers=k:9092", "acks=all"])
+}
+
+const INVENTORY: &str = "client = '3.9.1'\nclient-from = { file = 'services.yaml', key = '{service}' }\n";
+const IDEMPOTENT: &str = "[[require]]\nguarantees = ['idempotent']\n";
+
+#[test]
+fn a_service_that_shares_its_file_is_judged_as_it_is_alone() {
+    for (release, status) in [("3.8.1", 0), ("2.8.1", 1), ("librdkafka-2.6.1", 1), ("4.99.0", 1)] {
+        for maps in [java("mail"), java("orders") + &java("mail")] {
+            let project = Project::repository(&[
+                ("ackward.toml", &format!("{INVENTORY}{IDEMPOTENT}")),
+                ("services.yaml", &format!("orders: 3.9.1\nmail: {release}\n")),
+                ("maps.yaml", &maps),
+            ]);
+            output(&project, "check", status);
+        }
+    }
+}
+
+#[test]
+fn each_service_of_one_file_upgrades_from_its_own_release() {
+    let project = Project::repository(&[
+        ("ackward.toml", INVENTORY),
+        ("services.yaml", "orders: 3.9.1\nmail: 2.8.1\n"),
+        ("maps.yaml", &(java("orders") + &java("mail"))),
+    ]);
+    assert_has(&output(&project, "upgrade --to 3.1.0", 1), "3.9.1");
+    project.commit();
+    assert_has(&output(&project, "upgrade --from-base HEAD", 2), "several services");
+}
+
+#[test]
+fn a_new_service_in_an_old_file_must_meet_a_requirement() {
+    let policy = format!("client = '2.8.1'\n{IDEMPOTENT}");
+    let before = [("ackward.toml", &*policy), ("maps.yaml", &java("orders"))];
+    output(&staged(&before, &[("maps.yaml", &(java("orders") + &java("mail")))]), QUIET_HOOK, 1);
+    output(&staged(&before, &[("maps.yaml", &java("renamed"))]), QUIET_HOOK, 0);
+}
+
 #[test]
 fn the_inventory_replaces_client_for_every_kind_of_client_in_one_file() {
-    let map = |name: &str, file: &str, lines: &[&str]| {
-        let lines = lines.join("\n    ");
-        format!(
-            "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\ndata:\n  {file}: |\n    {lines}\n"
-        )
-    };
-    let java = |name| map(name, "producer.properties", &["bootstrap.servers=k:9092", "acks=all"]);
     let spring = map("shop", "application.properties", &["spring.kafka.producer.acks=all"]);
     let native = map("logs", "librdkafka.properties", &["group.id=logs", "enable.auto.offset.store=false"]);
     let project = Project::repository(&[
@@ -203,4 +244,21 @@ fn the_inventory_replaces_client_for_every_kind_of_client_in_one_file() {
     found.sort();
     assert_eq!(found, ["2.6.1", "3.0.0", "3.8.1", "3.9.1"]);
     assert_eq!(failing(&project, "check"), ["idempotence-default-not-applied maps.yaml:18"]);
+}
+
+#[test]
+fn the_hook_blames_the_service_whose_release_changes() {
+    let maps = java("orders") + &java("mail");
+    let project = staged(
+        &[
+            ("ackward.toml", INVENTORY),
+            ("services.yaml", "orders: 3.9.1\nmail: 3.0.0\n"),
+            ("maps.yaml", &maps),
+        ],
+        &[("services.yaml", "orders: 3.0.0\nmail: 3.0.0\n")],
+    );
+    assert_eq!(
+        failing(&project, QUIET_HOOK),
+        ["guarantee-lost maps.yaml:9", "idempotence-default-not-applied maps.yaml:9"]
+    );
 }

@@ -129,9 +129,19 @@ fn unmatch_new_clients(matches: &mut [Option<usize>], old: &Pass, now: &Pass, pa
                 .as_deref()
                 .is_some_and(|subject| subject.clients.iter().all(|client| clients.contains(client)))
     };
+    // The clients of one file share the finding about a required key that none of them sets.
+    let spreads_to_new_service = |finding: &Finding, earlier: &Finding| {
+        let (Some(subject), Some(before)) = (&finding.subject, &earlier.subject) else { return false };
+        let is_of_new_service =
+            |client: &&Arc<ClientIdentity>| before.clients.iter().all(|old| old.service != client.service);
+        subject.mistake.is_about_requirement()
+            && subject.clients.iter().filter(is_of_new_service).any(|client| added.contains(client))
+    };
     for (finding, matched) in now.run.report.findings.iter().zip(matches) {
         matched.take_if(|index| {
-            is_only_about(finding, &added) && is_only_about(&old.run.report.findings[*index], &continued)
+            let earlier = &old.run.report.findings[*index];
+            (is_only_about(finding, &added) || spreads_to_new_service(finding, earlier))
+                && is_only_about(earlier, &continued)
         });
     }
 }
