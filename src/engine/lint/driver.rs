@@ -9,6 +9,7 @@ use super::{
     Error, NoNotices, Notices,
     check::Check,
     compare::{
+        base_pass::History,
         baseline::Coverage,
         diff_base,
         layouts::include_base_layout,
@@ -72,7 +73,7 @@ impl Check {
             return None;
         }
         let revision = self.diff_base.as_ref()?;
-        let shortcut = Shortcut::find(revision, self, request, file_system)
+        let shortcut = Shortcut::find(revision, &self.scope, &self.brokers, request, file_system)
             .inspect_err(|reason| log::debug!("comparing all files, because {reason}"))
             .ok()?;
 
@@ -121,7 +122,7 @@ impl Check {
     /// Turns the requested files into the result of the run.
     fn run_all_steps(&self, mut request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
         if let Some(revision) = &self.diff_base {
-            include_base_layout(revision, self, &mut request);
+            include_base_layout(revision, &self.scope, &self.brokers, &mut request);
         }
         let (mut pass, context) = self.first_pass(&request, notices)?;
 
@@ -325,7 +326,8 @@ impl Check {
     ) -> Result<Comparison, Error> {
         let Some(revision) = &self.diff_base else { return Ok(Comparison::default()) };
         self.baselines.record_as_inputs(&request.lookup, &pass.run);
-        diff_base::apply(revision, self, request, context, pass, notices)
+        let history = History::open(&self.scope, &self.brokers, request)?;
+        diff_base::apply(revision, &history, &self.baselines, context, pass, notices)
     }
 
     /// Adds the findings that fail a comparison with the commit before a push, if the run has that second base.
@@ -339,7 +341,9 @@ impl Check {
         let Some(commit) = &request.lookup.options().before_push else { return Ok(()) };
 
         let mut since_push = Pass::new(request, context, &mut NoNotices)?;
-        let comparison = diff_base::apply(commit, self, request, context, &mut since_push, &mut NoNotices)?;
+        let history = History::open(&self.scope, &self.brokers, request)?;
+        let comparison =
+            diff_base::apply(commit, &history, &self.baselines, context, &mut since_push, &mut NoNotices)?;
         self.hide_baseline_entries(&mut since_push, &comparison, request)?;
 
         previous_push::add_failures(&since_push, pass);

@@ -56,9 +56,9 @@ pub(crate) struct BasePass {
 pub(crate) struct History<'a> {
     pub(crate) git: Git,
     pub(crate) work_tree: Arc<WorkTree>,
-    scope: &'a Scope,
+    pub(super) scope: &'a Scope,
     brokers: &'a Brokers,
-    request: &'a FileRequest,
+    pub(super) request: &'a FileRequest,
 }
 
 impl<'a> History<'a> {

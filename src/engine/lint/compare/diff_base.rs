@@ -31,7 +31,7 @@ use crate::{
     analysis::rows::ListedClient,
     base::text::join_and,
     engine::lint::{
-        Check, Error, Notices,
+        Error, Notices,
         pass::run::{Pass, Run},
         request::{file_request::FileRequest, scope::Scope},
         rules::context::Context,
@@ -42,15 +42,15 @@ use crate::{
 /// Suppresses the findings that the base revision has too, and reports lost guarantees.
 pub(crate) fn apply(
     revision: &str,
-    Check { scope, brokers, baselines, .. }: &Check,
-    request: &FileRequest,
+    history: &History<'_>,
+    baselines: &Baselines,
     context: &Context,
     pass: &mut Pass,
     notices: &mut dyn Notices,
 ) -> Result<Comparison, Error> {
-    let history = History::open(scope, brokers, request)?;
+    let History { scope, request, .. } = *history;
     let commit = history.work_tree.base(revision)?;
-    if compares_nothing(revision, &history, scope, &pass.run) {
+    if compares_nothing(revision, history, scope, &pass.run) {
         notices.warning(&format!(
             "nothing was compared, because `{revision}` is the commit that is checked out and no file differs"
         ));
@@ -65,13 +65,13 @@ pub(crate) fn apply(
     let Pairing { pairs, splits } = &pairing;
 
     // A merge commit does not introduce the changes that its other parent made since the merge base.
-    let merged = if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
+    let merged = if revision == "HEAD" { OtherParent::check(history, &pass.run, notices)? } else { None };
     let theirs = merged.as_ref().map(|other| other.pair_with(&pass.clients));
     let mut bases = vec![Base { pass: &old, pairing: &pairing }];
     if let (Some(other), Some(theirs)) = (&merged, &theirs) {
         bases.push(Base { pass: &other.parent, pairing: theirs });
     }
-    let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
+    let files: Vec<_> = bases.iter().map(|base| base.files(history)).collect();
 
     void_new_placeholders(&mut pass.run.report, &files);
     remove_opt_outs(pairs, &mut pass.run.report);
@@ -85,11 +85,11 @@ pub(crate) fn apply(
         mark_old_clients(&base.pass.pass, accepted, &mut pass.run.report, &pass.clients, base.pairing);
     }
 
-    let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
+    let mut removed = check_removed_applications(history, &old, pairs, request, notices)?;
     if let Some(other) = &merged {
         removed.retain(|client| !other.has_removed(client));
     }
-    let uncompared = UncomparedRenders::find(&history, &old, pass);
+    let uncompared = UncomparedRenders::find(history, &old, pass);
 
     name_new_environments(pairs, &mut pass.run.report);
     splits.excuse_early_copies(&mut pass.run.report);

@@ -5,13 +5,18 @@ use std::sync::Arc;
 use super::base_pass::History;
 use crate::{
     base::{source::file_name, vfs::FileSystem},
-    engine::lint::{Check, load::assumed::layouts_of_revisions, request::file_request::FileRequest},
+    engine::lint::{Brokers, Scope, load::assumed::layouts_of_revisions, request::file_request::FileRequest},
     input::layout::is_properties,
 };
 
 /// Makes a request derive its blocks from the files of both revisions. The comparison itself reports an error of git.
-pub(crate) fn include_base_layout(revision: &str, check: &Check, request: &mut FileRequest) {
-    let Ok(History { work_tree, .. }) = History::open(&check.scope, &check.brokers, request) else { return };
+pub(crate) fn include_base_layout(
+    revision: &str,
+    scope: &Scope,
+    brokers: &Brokers,
+    request: &mut FileRequest,
+) {
+    let Ok(History { work_tree, .. }) = History::open(scope, brokers, request) else { return };
     let Ok(base) = work_tree.base(revision).and_then(|commit| work_tree.revision(&commit)) else { return };
     request.work_tree = Some(work_tree);
 

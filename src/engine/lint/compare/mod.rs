@@ -55,7 +55,7 @@
 //!   effective values that differ. `succession` and `lone_rows` keep out what never ran, and `uncompared_files` names the rest.
 
 mod added_values;
-mod base_pass;
+pub(super) mod base_pass;
 pub(super) mod base_releases;
 mod base_renders;
 pub(super) mod baseline;

@@ -27,7 +27,7 @@ use crate::{
     analysis::rows::{Answers, ListedClient},
     base::{version::VersionSet, vfs::FileSystem},
     engine::lint::{
-        Check, Error, Notices, Progress, RunOptions,
+        Brokers, Error, Notices, Progress, RunOptions, Scope,
         load::file_cache::file_cache,
         pass::run::{Pass, Run},
         request::file_request::FileRequest,
@@ -47,11 +47,11 @@ impl Shortcut {
     /// record which are read.
     pub(crate) fn find(
         revision: &str,
-        check: &Check,
+        scope: &Scope,
+        brokers: &Brokers,
         request: &FileRequest,
         current: &dyn FileSystem,
     ) -> Result<Self, &'static str> {
-        let Check { scope, brokers, .. } = check;
         let history = History::open(scope, brokers, request).or(Err("git failed"))?;
         if !scope.paths.is_empty() || scope.here != history.git.top() || scope.overrides.profiles.is_some() {
             return Err("the run is for a part of the repository");
