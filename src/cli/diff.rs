@@ -10,8 +10,10 @@ use super::{
 };
 use crate::{
     base::version::Family,
-    engine::lint::Notices,
-    engine::upgrade::{Diff, Sides},
+    engine::{
+        lint::notices::Notices,
+        upgrade::{Diff, Sides},
+    },
     render::upgrade::DiffReport,
 };
 

@@ -11,7 +11,13 @@ use super::{
 use crate::{
     base::version::VersionSet,
     engine::lint::{
-        Differences, FileSettings, Notices, PatchDifference, Patches, Reading, Task, note_releases,
+        load::{reading::Reading, release_notices::note_releases},
+        notices::Notices,
+        request::{
+            applied::FileSettings,
+            patches::{Differences, PatchDifference, Patches},
+            task::Task,
+        },
     },
     kafka::KeyId,
     model::resolve::ClientConfig,

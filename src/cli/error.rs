@@ -4,8 +4,10 @@ use std::{io, path::PathBuf};
 
 use crate::{
     base::source::{escaped, slash_path},
-    engine::lint::{self, describe_io_error, did_you_mean},
-    engine::window::SizingError,
+    engine::{
+        lint::error::{Error, describe_io_error, did_you_mean},
+        window::SizingError,
+    },
 };
 
 /// An error that aborts a command. It is printed as one line, and the exit status is 2.
@@ -13,7 +15,7 @@ use crate::{
 pub enum CliError {
     /// An error from the lint engine.
     #[error(transparent)]
-    Lint(#[from] lint::Error),
+    Lint(#[from] Error),
     /// `init` found an existing configuration file.
     #[error("{}: already exists and was not changed", escaped(.0))]
     Exists(String),

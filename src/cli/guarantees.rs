@@ -16,7 +16,14 @@ use crate::{
         text::pluralize,
     },
     engine::{
-        lint::{Audit, Notices, Purpose, RunOptions, Scope},
+        lint::{
+            notices::Notices,
+            queries::audit::Audit,
+            request::{
+                options::{Purpose, RunOptions},
+                scope::Scope,
+            },
+        },
         window::command::client_windows,
     },
     input::client::EvidenceLevel,

@@ -32,7 +32,10 @@ use std::{ffi::OsString, process::ExitCode};
 
 use clap::{ColorChoice, CommandFactory, error::ErrorKind};
 
-use crate::engine::lint::{Lookup, Notices, Overrides};
+use crate::engine::lint::{
+    notices::Notices,
+    request::{lookup::Lookup, scope::Overrides},
+};
 pub use args::Cli;
 use args::{Command, suggest_subcommand};
 pub use error::CliError;

@@ -13,7 +13,14 @@ use clap::{
 use super::CliError;
 use crate::{
     base::source::Source,
-    engine::lint::{self, Overrides, Scope, chosen_profiles, files::MAX_INPUT_SIZE, logs::read_stream},
+    engine::lint::{
+        error::Error,
+        request::{
+            files::MAX_INPUT_SIZE,
+            logs::read_stream,
+            scope::{Overrides, Scope, chosen_profiles},
+        },
+    },
     input::reader,
     kafka::Role,
     workspace::project::spelling::spell_as_on_disk,
@@ -140,8 +147,8 @@ pub(super) fn read_stdin(name: Option<&Path>) -> Result<Source, CliError> {
         return Ok(Source::new(name, bytes.clone()));
     }
     let bytes = read_stream(&name, io::stdin().lock())
-        .map_err(|error| lint::Error::Read { path: name.clone(), error })?
-        .ok_or_else(|| lint::Error::TooLarge { path: name.clone(), limit: MAX_INPUT_SIZE })?;
+        .map_err(|error| Error::Read { path: name.clone(), error })?
+        .ok_or_else(|| Error::TooLarge { path: name.clone(), limit: MAX_INPUT_SIZE })?;
     Ok(Source::new(name, BYTES.get_or_init(|| bytes).clone()))
 }
 

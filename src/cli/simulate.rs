@@ -12,8 +12,10 @@ use super::{
     report_file::OutputArgs,
 };
 use crate::{
-    engine::lint::{Notices, Reading},
-    engine::simulate::{Fault, Simulation},
+    engine::{
+        lint::{load::reading::Reading, notices::Notices},
+        simulate::{Fault, Simulation},
+    },
     render::simulate::{write_json, write_mermaid, write_table, write_text},
 };
 

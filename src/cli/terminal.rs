@@ -12,7 +12,10 @@ use anstyle::{AnsiColor, Style};
 use super::{CliError, command_guard::CommandGuard, progress::DelayedProgressBar};
 use crate::{
     analysis::fix::{finish_writes_on_signal, write_report},
-    engine::lint::{self, Notices, Progress},
+    engine::lint::{
+        error::Error,
+        notices::{Notices, Progress},
+    },
     render::{TextStyle, escaped},
 };
 
@@ -160,8 +163,8 @@ impl Notices for Terminal {
         self.print_message("warning", AnsiColor::Yellow, text);
     }
 
-    fn error(&mut self, error: &lint::Error) {
-        let typed = if let lint::Error::NoSuchPath { named, .. } = error { named.to_str() } else { None };
+    fn error(&mut self, error: &Error) {
+        let typed = if let Error::NoSuchPath { named, .. } = error { named.to_str() } else { None };
         let suggestion = typed
             .and_then(self.suggest_subcommand)
             .map(|command| format!("; did you mean the command `{command}`?"));

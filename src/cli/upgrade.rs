@@ -10,9 +10,9 @@ use super::{
 };
 use crate::{
     analysis::fix::SideEffect,
-    engine::lint::{Notices, ReleaseSpec, new_errors},
-    engine::upgrade::{
-        ClientUpgrade, LoadedUpgrade, RewriteOptions, Upgrade, UpgradeOptions, WantedGuarantee,
+    engine::{
+        lint::{edit::new_errors::new_errors, notices::Notices, request::release_spec::ReleaseSpec},
+        upgrade::{ClientUpgrade, LoadedUpgrade, RewriteOptions, Upgrade, UpgradeOptions, WantedGuarantee},
     },
     render::{
         TextStyle,

@@ -13,13 +13,17 @@ use super::{
     workspace::OpenDocument,
 };
 use crate::{
-    analysis::finding::{Edit, FileId, Finding},
-    analysis::fix,
-    analysis::report::{MAX_FINDINGS, Report},
-    analysis::suppress,
-    base::source::{Encoding, Source, Span},
-    base::vfs::FileSystem,
-    engine::lint::{NoNotices, SingleFile, new_errors},
+    analysis::{
+        finding::{Edit, FileId, Finding},
+        fix,
+        report::{MAX_FINDINGS, Report},
+        suppress,
+    },
+    base::{
+        source::{Encoding, Source, Span},
+        vfs::FileSystem,
+    },
+    engine::lint::{edit::new_errors::new_errors, notices::NoNotices, single_file::SingleFile},
     input::reader,
     render::check::display::DisplayFinding,
 };

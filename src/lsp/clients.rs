@@ -8,7 +8,14 @@ use crate::{
         source::slash_path,
         vfs::{DirEntry, FileKind, FileSystem, Memory},
     },
-    engine::lint::{FileSettings, NoNotices, ReleaseSelection, SingleFile, Task},
+    engine::lint::{
+        notices::NoNotices,
+        request::{
+            applied::{FileSettings, ReleaseSelection},
+            task::Task,
+        },
+        single_file::SingleFile,
+    },
     input::{client::ParsedFile, reader::is_source_code},
     model::resolve::ClientConfig,
     workspace::build_files::is_build_file,

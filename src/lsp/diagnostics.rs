@@ -13,11 +13,15 @@ use gen_lsp_types::{
 
 use super::{capabilities::Capabilities, workspace::OpenDocument};
 use crate::{
-    analysis::finding::Severity,
-    analysis::report::{MAX_FINDINGS, Report},
-    base::source::{Source, Span, escaped},
-    base::vfs::{FileSystem, Recording},
-    engine::lint::{Error, Notices, SingleFile},
+    analysis::{
+        finding::Severity,
+        report::{MAX_FINDINGS, Report},
+    },
+    base::{
+        source::{Source, Span, escaped},
+        vfs::{FileSystem, Recording},
+    },
+    engine::lint::{error::Error, notices::Notices, single_file::SingleFile},
     render::check::display::{self, DisplayFinding},
     workspace::project,
 };

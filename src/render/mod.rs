@@ -20,7 +20,7 @@ pub(crate) mod rule_reference;
 pub mod simulate;
 #[cfg(feature = "system")]
 pub(crate) mod symptom;
-mod table;
+pub(crate) mod table;
 mod topic;
 pub mod txn_window;
 pub mod upgrade;

@@ -10,11 +10,20 @@ use super::{
 };
 use crate::{
     analysis::rule::rule,
-    base::source::Source,
-    base::version::Family,
-    base::vfs::Memory,
-    engine::lint::{self, Brokers, Check, NoNotices, Overrides, Reading, Scope},
-    engine::simulate::{Fault, Simulation},
+    base::{source::Source, version::Family, vfs::Memory},
+    engine::{
+        lint::{
+            self,
+            check::Check,
+            load::reading::Reading,
+            notices::NoNotices,
+            request::{
+                brokers::Brokers,
+                scope::{Overrides, Scope},
+            },
+        },
+        simulate::{Fault, Simulation},
+    },
     kafka::Role,
     model::resolve::ClientConfig,
     render::{

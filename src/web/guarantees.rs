@@ -9,7 +9,7 @@ use crate::{
         rule::{CheckTarget, File},
     },
     base::source::escaped,
-    engine::lint::{Context, Task},
+    engine::lint::{request::task::Task, rules::context::Context},
     input::client::ParsedFile,
     kafka::Role,
 };

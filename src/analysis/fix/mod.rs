@@ -4,7 +4,7 @@ mod edits;
 #[cfg(feature = "system")]
 mod interrupt;
 mod references;
-mod verify;
+pub(crate) mod verify;
 #[cfg(feature = "system")]
 mod write;
 

@@ -15,7 +15,7 @@ use crate::{
         text::{join_and, shell_word},
     },
     cli::Terminal,
-    engine::lint::{Error, Run, take_comments},
+    engine::lint::{edit::suppressions::take_comments, error::Error, pass::run::Run},
     workspace::git::unstaged_files,
 };
 

@@ -4,11 +4,19 @@
 use clap::Args;
 
 use crate::{
-    analysis::finding::Finding,
-    analysis::fix::FixLevel,
-    analysis::suppress::{REASON_PLACEHOLDER, Terms},
+    analysis::{
+        finding::Finding,
+        fix::FixLevel,
+        suppress::{REASON_PLACEHOLDER, Terms},
+    },
     cli::{CliError, Terminal},
-    engine::lint::{FixOptions, FixedFile, Notices, Run},
+    engine::lint::{
+        notices::Notices,
+        pass::{
+            fixed_file::{FixOptions, FixedFile},
+            run::Run,
+        },
+    },
     render::{check::write_patch, pluralize},
 };
 

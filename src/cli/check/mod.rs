@@ -31,7 +31,15 @@ use crate::{
         rows::Requirement,
     },
     base::text::pluralize,
-    engine::lint::{Check, Detail, Notices, Overrides, Purpose, Run, RunOptions},
+    engine::lint::{
+        check::Check,
+        notices::{Detail, Notices},
+        pass::run::Run,
+        request::{
+            options::{Purpose, RunOptions},
+            scope::Overrides,
+        },
+    },
     input::{assembly::unchanged, client::Host},
     render::check::Format,
     workspace::{git::Git, rendering::Renderer},

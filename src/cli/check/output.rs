@@ -7,26 +7,23 @@ use std::{
 
 use super::{CheckArgs, FormatSpec, acceptance::how_to_accept};
 use crate::{
-    analysis::finding::{Finding, Outcome, Severity},
-    analysis::report::Report,
-    analysis::rows::ListedClient,
-    analysis::rule::Rule,
-    base::sort::group_by_key,
-    base::source::escaped,
-    base::text::shell_word,
-    base::version::VersionSet,
+    analysis::{
+        finding::{Finding, Outcome, Severity},
+        report::Report,
+        rows::ListedClient,
+        rule::Rule,
+    },
+    base::{sort::group_by_key, source::escaped, text::shell_word, version::VersionSet},
     cli::{CliError, Terminal, terminal::write_to_file},
-    engine::lint::files::InputSource,
-    engine::lint::{Notices, Run},
+    engine::lint::{notices::Notices, pass::run::Run, request::files::InputSource},
     input::client::EvidenceLevel,
-    render::check::write_changes,
     render::{
         TextStyle,
         check::{
             Format,
             exceptions::describe_exceptions,
             verdict::{AllowedSteps, RunVerdict},
-            with_old_findings, write_findings, write_for_code_scanning,
+            with_old_findings, write_changes, write_findings, write_for_code_scanning,
         },
         pluralize, table,
     },

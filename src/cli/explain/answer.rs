@@ -10,7 +10,12 @@ use crate::{
     },
     base::rule_id,
     cli::{CliError, Status, Terminal, reading::build_scope},
-    engine::lint::{Check, Notices, Overrides, RunOptions, inspect_clients},
+    engine::lint::{
+        check::Check,
+        notices::Notices,
+        queries::inspection::inspect_clients,
+        request::{options::RunOptions, scope::Overrides},
+    },
     kafka::KeyId,
     render::{
         check::Format,

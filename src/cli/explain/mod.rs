@@ -31,7 +31,7 @@ use crate::{
     },
     base::source::decode,
     cli::reading::current_dir,
-    engine::lint::{self, Notices, files::MAX_INPUT_SIZE},
+    engine::lint::{error::Error, notices::Notices, request::files::MAX_INPUT_SIZE},
     input::reader,
     kafka::DeliveryGuarantee,
     render::{TextStyle, rule as rule_text, symptom},
@@ -199,14 +199,12 @@ fn render_page(name: &str, style: TextStyle) -> io::Result<Vec<u8>> {
     Ok(page)
 }
 
-fn read_text(name: &str, stream: io::Result<impl Read>) -> Result<String, lint::Error> {
+fn read_text(name: &str, stream: io::Result<impl Read>) -> Result<String, Error> {
     let path = name.to_owned();
     let mut bytes = Vec::new();
     match stream.and_then(|stream| stream.take(MAX_INPUT_SIZE + 1).read_to_end(&mut bytes)) {
-        Ok(length) if length as u64 > MAX_INPUT_SIZE => {
-            Err(lint::Error::TooLarge { path, limit: MAX_INPUT_SIZE })
-        }
+        Ok(length) if length as u64 > MAX_INPUT_SIZE => Err(Error::TooLarge { path, limit: MAX_INPUT_SIZE }),
         Ok(_) => Ok(decode(&bytes).into_owned()),
-        Err(error) => Err(lint::Error::Read { path, error }),
+        Err(error) => Err(Error::Read { path, error }),
     }
 }

@@ -14,7 +14,11 @@ use survey::Survey;
 use super::{CliError, Status, Terminal, reading::current_dir};
 use crate::{
     analysis::fix::create_new,
-    engine::lint::{Error, Lookup, Notices, Overrides, ReleaseSpec},
+    engine::lint::{
+        error::Error,
+        notices::Notices,
+        request::{lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
+    },
     render::pluralize,
     workspace::project::{FILE_NAME, init},
 };

@@ -6,7 +6,10 @@ use super::survey::Survey;
 use crate::{
     base::version::VersionSet,
     cli::CliError,
-    engine::lint::{Lookup, NoNotices, Overrides, ReleaseSpec, files},
+    engine::lint::{
+        notices::NoNotices,
+        request::{files, lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
+    },
     workspace::project::FILE_NAME,
 };
 

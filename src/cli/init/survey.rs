@@ -9,7 +9,15 @@ use crate::{
         vfs::{Disk, Memory},
     },
     cli::{CliError, Terminal},
-    engine::lint::{NoNotices, Overrides, Reading, ReleaseOrigin, ReleaseSelection, Scope, files},
+    engine::lint::{
+        load::reading::Reading,
+        notices::NoNotices,
+        request::{
+            applied::{ReleaseOrigin, ReleaseSelection},
+            files,
+            scope::{Overrides, Scope},
+        },
+    },
     model::classify::{Kind, classify},
     workspace::project::{
         FILE_NAME,

@@ -18,7 +18,7 @@ use crate::{
     base::source::Source,
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
-        lint::{Error, Notices, files, replace},
+        lint::{error::Error, notices::Notices, pass::fixed_file::replace, request::files},
         window::command::{CheckedWindow, LimitEdit, Overview, Plan, Risk, Sizing, WindowCase},
     },
     input::reader,

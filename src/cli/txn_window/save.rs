@@ -4,20 +4,21 @@ use std::collections::HashSet;
 
 use super::{args::WindowArgs, output::require_own_timeouts};
 use crate::{
-    base::sort::{group_by_key, sorted_unique},
-    base::text::pluralize,
-    base::version::Family,
+    base::{
+        sort::{group_by_key, sorted_unique},
+        text::pluralize,
+        version::Family,
+    },
     cli::{CliError, Terminal},
     engine::{
-        lint::Notices,
+        lint::notices::Notices,
         window::command::{
             CheckedWindow, Failure, Query, SaveOutcome, SavedPipeline, Sizing, WindowCase, takes_precedence,
         },
     },
     kafka::key,
     render::{escaped, join_and},
-    txn_window::advice::Solution,
-    txn_window::inputs::InputName,
+    txn_window::{advice::Solution, inputs::InputName},
 };
 
 const NO_CLIENT: &str = "nothing was saved: --save needs the file of a transactional client";

@@ -4,12 +4,13 @@
 use std::{io, sync::Arc};
 
 use super::{
-    Detail, Error, NoNotices, Notices,
     edit::{applied_fixes::report_applied_fixes, fixes},
+    error::Error,
     load::{moved_files::verify_pipeline_files, release_notices::report_releases},
+    notices::{Detail, NoNotices, Notices},
     parallel,
     pass::{
-        fixed_file::{FixOptions, write},
+        fixed_file::{FixOptions, replace},
         run::{Pass, Run},
     },
     request::{
@@ -160,7 +161,7 @@ impl Check {
             if !file.circular.is_empty() {
                 applied.clear();
             } else if writes_to_disk {
-                write(&input, file.before.source(), file.after.source())?;
+                replace(&input, file.before.source(), file.after.source())?;
             }
             Ok((file, applied))
         });

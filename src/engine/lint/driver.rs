@@ -6,7 +6,6 @@
 use std::{collections::HashSet, sync::Arc};
 
 use super::{
-    Error, NoNotices, Notices,
     check::Check,
     compare::{
         base_pass::History,
@@ -19,6 +18,8 @@ use super::{
         shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
     },
     edit::{fixes, suppressions},
+    error::Error,
+    notices::{NoNotices, Notices},
     pass::{
         details::RunDetails,
         run::{Pass, Run},

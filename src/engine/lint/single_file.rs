@@ -6,10 +6,11 @@ use std::{
 };
 
 use super::{
-    Error, NoNotices, Notices,
     check::Check,
     compare::baseline::Baselines,
+    error::Error,
     load::reading::load_requested,
+    notices::{NoNotices, Notices},
     request::{
         applied::FileSettings,
         file_request::FileRequest,

@@ -5,7 +5,12 @@ use std::{fs, path::Path, sync::Arc};
 
 use serde::Deserialize;
 
-use super::{Check, NoNotices, Scope, load::inventory::Inventory, request::file_request::FileRequest};
+use super::{
+    check::Check,
+    load::inventory::Inventory,
+    notices::NoNotices,
+    request::{file_request::FileRequest, scope::Scope},
+};
 use crate::input::{
     evidence::{Outline, find_assignments, for_each_name, without_comments},
     ownership::OwnedLine,

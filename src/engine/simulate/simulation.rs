@@ -7,7 +7,15 @@ use super::{fault::Fault, run::FaultRun, setup::Setup};
 use crate::{
     base::source::Source,
     engine::lint::{
-        Brokers, Context, Error, NoNotices, Notices, Overrides, Reading, Scope, Task, note_releases,
+        error::Error,
+        load::{reading::Reading, release_notices::note_releases},
+        notices::{NoNotices, Notices},
+        request::{
+            brokers::Brokers,
+            scope::{Overrides, Scope},
+            task::Task,
+        },
+        rules::context::Context,
     },
     kafka::Role,
     model::resolve::{ClientConfig, Closeness, ResolvedClient},

@@ -10,7 +10,15 @@ use crate::{
         rule::File,
     },
     base::version::{Version, VersionSet},
-    engine::lint::{Brokers, Context, Error, Notices, Reading, ReleaseOrigin, ReleaseSpec, Scope, Task},
+    engine::lint::{
+        error::Error,
+        load::reading::Reading,
+        notices::Notices,
+        request::{
+            applied::ReleaseOrigin, brokers::Brokers, release_spec::ReleaseSpec, scope::Scope, task::Task,
+        },
+        rules::context::Context,
+    },
     input::client::{Client, Host, ParsedFile},
     kafka::key,
     model::{

@@ -1,10 +1,18 @@
 //! Determines the current and the target release of each file.
 
 #[cfg(feature = "system")]
-use crate::engine::lint::{BaseReleases, Scope};
+use crate::engine::lint::{compare::base_releases::BaseReleases, request::scope::Scope};
 use crate::{
     base::version::{Family, Version},
-    engine::lint::{Error, Notices, ReleaseOrigin, ReleaseSelection, ReleaseSpec, Task},
+    engine::lint::{
+        error::Error,
+        notices::Notices,
+        request::{
+            applied::{ReleaseOrigin, ReleaseSelection},
+            release_spec::ReleaseSpec,
+            task::Task,
+        },
+    },
     input::client::ParsedFile,
 };
 

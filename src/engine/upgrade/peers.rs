@@ -12,7 +12,12 @@ use crate::{
         source::{FileSpan, Source},
         version::Version,
     },
-    engine::lint::{Error, Lookup, NoNotices, files, load_clients},
+    engine::lint::{
+        error::Error,
+        load::reading::load_clients,
+        notices::NoNotices,
+        request::{files, lookup::Lookup},
+    },
     input::client::{Client, ClientEntry, LayerSetting, LayeredClient, ParsedFile},
     model::{
         classify::{Classification, classify},

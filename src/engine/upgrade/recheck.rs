@@ -3,9 +3,12 @@
 use super::run::Upgrade;
 use crate::{
     analysis::report::Report,
-    base::rule_id,
-    base::source::Source,
-    engine::lint::{Error, Overrides, Scope, check_with_overlay},
+    base::{rule_id, source::Source},
+    engine::lint::{
+        check::check_with_overlay,
+        error::Error,
+        request::scope::{Overrides, Scope},
+    },
 };
 
 impl Upgrade {

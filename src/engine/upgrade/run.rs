@@ -26,7 +26,12 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::lint::{
-        Brokers, ClientFindings, Context, Error, Notices, Reading, Scope, Task, files::InputSource, replace,
+        error::Error,
+        load::reading::Reading,
+        notices::Notices,
+        pass::fixed_file::replace,
+        request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
+        rules::context::{ClientFindings, Context},
     },
     input::client::{Client, Host, ParsedFile},
     model::{

@@ -14,9 +14,8 @@ use crate::{
     },
     base::rule_id,
     engine::lint::{
-        Context,
         load::{inventory::Inventory, loaded::LoadedFile},
-        rules::{deployed::DeployedClients, only_broker::sets_transaction_limit},
+        rules::{context::Context, deployed::DeployedClients, only_broker::sets_transaction_limit},
     },
     input::client::{Client, ExactlyOnceSink},
     txn_window::{

@@ -29,14 +29,18 @@ use crate::{
     },
     base::text::join_and,
     engine::lint::{
-        Context, Error, NoNotices,
+        error::Error,
         load::inventory::Inventory,
+        notices::NoNotices,
         request::{
             file_request::FileRequest,
             files::{Input, named_input},
             options::Purpose,
         },
-        rules::deployed::{DeployedClient, DeployedClients},
+        rules::{
+            context::Context,
+            deployed::{DeployedClient, DeployedClients},
+        },
     },
     input::{
         client::Client,

@@ -3,7 +3,7 @@
 use crate::{
     base::source::escaped,
     base::text::join_and,
-    engine::lint,
+    engine::lint::error::Error,
     kafka::Role,
     txn_window::{answer::SolveError, latencies::LatencyError},
 };
@@ -14,7 +14,7 @@ use crate::{
 pub enum SizingError {
     /// The lint engine failed to load an input.
     #[error(transparent)]
-    Lint(#[from] lint::Error),
+    Lint(#[from] Error),
     /// Inputs are missing or invalid.
     #[error("{}{}", pipeline_prefix(.pipeline.as_deref()), escaped(&.error.to_string()))]
     Answer {

@@ -16,7 +16,7 @@ use super::{
 use crate::{
     base::source::{file_name, normalize_path},
     engine::lint::{
-        Notices,
+        notices::Notices,
         rules::{
             code_signs::starts_by_itself,
             deployed::{Configuration, DeployedClient, DeployedClients},

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     base::version::Version,
     engine::lint::{
-        NoNotices,
+        notices::NoNotices,
         rules::{deployed::DeployedClient, offset_pairs::Pairing},
     },
     kafka::Role,

@@ -10,8 +10,10 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::lint::{
-        FileSettings, Lookup, Notices, Task, load::loaded::has_plain_files, load_clients,
-        request::files::Input, rules::deployed::Configuration,
+        load::{loaded::has_plain_files, reading::load_clients},
+        notices::Notices,
+        request::{applied::FileSettings, files::Input, lookup::Lookup, task::Task},
+        rules::deployed::Configuration,
     },
     input::{
         client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},

@@ -19,8 +19,9 @@ use crate::{
     analysis::{finding::ClientId, rows::ListedClient},
     base::{sort::sorted_unique, text::join_and},
     engine::lint::{
-        Error, NoNotices,
+        error::Error,
         load::moved_files::MissingFile,
+        notices::NoNotices,
         rules::deployed::{DeployedClient, DeployedClients},
     },
     input::client::EvidenceLevel,

@@ -12,10 +12,11 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::Source,
     engine::lint::{
-        Error, Lookup,
+        error::Error,
         request::{
             files::{self, Input, InputSource},
             logs,
+            lookup::Lookup,
         },
     },
     input::assembly::Files,

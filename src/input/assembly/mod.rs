@@ -10,7 +10,7 @@ mod declared;
 mod editor_texts;
 mod files;
 mod indexed_texts;
-mod merge;
+pub(crate) mod merge;
 mod module_texts;
 pub(crate) mod unchanged;
 

@@ -40,7 +40,7 @@ mod outline;
 #[cfg(feature = "system")]
 pub(crate) mod replicas;
 mod scope;
-mod search;
+pub(crate) mod search;
 mod settings;
 mod signatures;
 mod tools;

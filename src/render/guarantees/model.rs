@@ -16,9 +16,11 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         text::{pluralize, yes_no_unknown},
     },
-    engine::lint::{Audit, PolicyStatus, Standing},
-    input::client::EvidenceLevel,
-    input::document::Gap,
+    engine::lint::queries::{
+        audit::Audit,
+        compliance::{PolicyStatus, Standing},
+    },
+    input::{client::EvidenceLevel, document::Gap},
     kafka::{DeliveryGuarantee, KeyId, Role, key, redacted},
 };
 

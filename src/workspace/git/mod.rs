@@ -6,7 +6,7 @@ mod history;
 mod listing;
 #[cfg(feature = "system")]
 mod objects;
-mod repository;
+pub(crate) mod repository;
 #[cfg(feature = "system")]
 mod snapshot;
 #[cfg(feature = "system")]

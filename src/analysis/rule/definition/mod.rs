@@ -2,7 +2,7 @@
 
 mod natives;
 mod parts;
-mod rule;
+pub(crate) mod rule;
 mod set;
 mod texts;
 

@@ -8,10 +8,13 @@ use std::{
 
 use crate::{
     analysis::report::BaselineRoot,
-    base::source::{file_name, normalize_path, slash_path},
-    base::vfs::{FileKind, FileSystem, Memory},
+    base::{
+        source::{file_name, normalize_path, slash_path},
+        vfs::{FileKind, FileSystem, Memory},
+    },
     engine::lint::{
-        Error, NoNotices, Notices,
+        error::Error,
+        notices::{NoNotices, Notices},
         pass::run::{Pass, Run},
         request::{
             brokers::Brokers,
@@ -23,10 +26,11 @@ use crate::{
         },
         rules::context::Context,
     },
-    input::layout::is_copy,
-    input::reader::is_candidate,
-    workspace::git::{Git, Revision, Snapshot, WorkTree, display_path},
-    workspace::project::{FILE_NAME, Layer},
+    input::{layout::is_copy, reader::is_candidate},
+    workspace::{
+        git::{Git, Revision, Snapshot, WorkTree, display_path},
+        project::{FILE_NAME, Layer},
+    },
 };
 
 /// The extensions of documents and images. No reader looks for them in a directory listing.

@@ -9,7 +9,8 @@ use crate::{
         vfs::{Disk, FileSystem, Memory},
     },
     engine::lint::{
-        Error, NoNotices,
+        error::Error,
+        notices::NoNotices,
         request::{
             applied::{ReleaseOrigin, ReleaseSelection},
             files::Input,

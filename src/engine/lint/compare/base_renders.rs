@@ -20,7 +20,7 @@ use crate::{
     },
     base::source::{file_name, normalize_path},
     engine::lint::{
-        Notices,
+        notices::Notices,
         pass::run::{Pass, Run},
         request::{
             file_request::FileRequest,

@@ -12,17 +12,22 @@ use super::{
     baseline_moves::find_moves,
 };
 use crate::{
-    analysis::finding::Finding,
-    analysis::report::{Baseline, Cover, DEFAULT_FILE, Known, Report, SecretsCache},
-    analysis::rule::{RuleSet, rule},
-    analysis::suppress::{Suppressed, SuppressedBy, Terms},
-    base::rule_id,
-    base::sort::sorted_unique,
-    base::source::{normalize_path, slash_path},
-    base::text::pluralize,
-    base::vfs::{Disk, FileSystem},
+    analysis::{
+        finding::Finding,
+        report::{Baseline, Cover, DEFAULT_FILE, Known, Report, SecretsCache},
+        rule::{RuleSet, rule},
+        suppress::{Suppressed, SuppressedBy, Terms},
+    },
+    base::{
+        rule_id,
+        sort::sorted_unique,
+        source::{normalize_path, slash_path},
+        text::pluralize,
+        vfs::{Disk, FileSystem},
+    },
     engine::lint::{
-        Error, Notices,
+        error::Error,
+        notices::Notices,
         pass::run::{Pass, Run},
         request::{file_request::FileRequest, lookup::Lookup},
     },

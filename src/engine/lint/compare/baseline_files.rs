@@ -19,7 +19,11 @@ use crate::{
         text::pluralize,
         vfs::{FileSystem, read_unrestricted},
     },
-    engine::lint::{Error, Lookup, Notices, Task},
+    engine::lint::{
+        error::Error,
+        notices::Notices,
+        request::{lookup::Lookup, task::Task},
+    },
     workspace::{build_files::is_build_file, git::paths_not_checked_out},
 };
 

@@ -27,16 +27,21 @@ use super::{
     value_changes::ComparedClients,
 };
 use crate::{
-    analysis::report::{Baseline, ValueChanges},
-    analysis::rows::ListedClient,
-    base::text::join_and,
-    engine::lint::{
-        Error, Notices,
-        pass::run::{Pass, Run},
-        request::{file_request::FileRequest, scope::Scope},
-        rules::context::Context,
+    analysis::{
+        report::{Baseline, ValueChanges},
+        rows::ListedClient,
     },
-    engine::window::WindowFits,
+    base::text::join_and,
+    engine::{
+        lint::{
+            error::Error,
+            notices::Notices,
+            pass::run::{Pass, Run},
+            request::{file_request::FileRequest, scope::Scope},
+            rules::context::Context,
+        },
+        window::WindowFits,
+    },
 };
 
 /// Suppresses the findings that the base revision has too, and reports lost guarantees.

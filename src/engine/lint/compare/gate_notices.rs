@@ -7,18 +7,21 @@ use std::{
 
 use super::base_pass::BasePass;
 use crate::{
-    analysis::finding::{Finding, Severity},
-    analysis::report::{GateNotice, Report},
-    analysis::rows::ListedClient,
-    analysis::rule::{Rule, rule},
-    base::rule_id,
-    base::sort::{group_by_key, sorted_unique},
-    base::source::normalize_path,
-    base::text::pluralize,
+    analysis::{
+        finding::{Finding, Severity},
+        report::{GateNotice, Report},
+        rows::ListedClient,
+        rule::{Rule, rule},
+    },
+    base::{
+        rule_id,
+        sort::{group_by_key, sorted_unique},
+        source::normalize_path,
+        text::pluralize,
+    },
     engine::lint::{
-        FileSettings,
         pass::run::{Pass, Run},
-        request::file_request::FileRequest,
+        request::{applied::FileSettings, file_request::FileRequest},
     },
     input::document::ServiceName,
     workspace::project::{GovernedFile, Project},

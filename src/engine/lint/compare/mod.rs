@@ -56,9 +56,9 @@
 
 mod added_values;
 pub(super) mod base_pass;
-pub(super) mod base_releases;
+pub(crate) mod base_releases;
 mod base_renders;
-pub(super) mod baseline;
+pub(crate) mod baseline;
 mod baseline_files;
 mod baseline_moves;
 mod blame;

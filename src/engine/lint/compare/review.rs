@@ -23,7 +23,10 @@ use crate::{
         suppress::{Suppressed, SuppressedBy},
     },
     base::{sort::sorted_unique, source::normalize_path, text::yes_no_unknown},
-    engine::lint::{Lookup, pass::run::Pass, request::file_request::FileRequest},
+    engine::lint::{
+        pass::run::Pass,
+        request::{file_request::FileRequest, lookup::Lookup},
+    },
     input::document::GapKind,
     kafka::Role,
     workspace::git::{display_path_in, repository_root_in},

@@ -6,11 +6,16 @@ use std::{fmt::Write as _, fs, path::Path, process::Command, sync::Arc};
 use super::{base_pass::History, client_pairs::pair_revisions};
 use crate::{
     analysis::finding::Severity,
-    base::sample::{assert_recorded, is_sampled},
-    base::sort::sorted_unique,
-    base::vfs::Disk,
-    engine::lint::request::file_request::FileRequest,
-    engine::lint::{Check, NoNotices, RunOptions, Scope},
+    base::{
+        sample::{assert_recorded, is_sampled},
+        sort::sorted_unique,
+        vfs::Disk,
+    },
+    engine::lint::{
+        check::Check,
+        notices::NoNotices,
+        request::{file_request::FileRequest, options::RunOptions, scope::Scope},
+    },
 };
 
 const COMMITTED: &str = "enable.auto.commit=false\nisolation.level=read_committed\n";

@@ -9,14 +9,19 @@ use super::{
     applied_fixes::AppliedFix, new_errors::new_errors, other_clients::ChangedClients, scope::FixScope,
 };
 use crate::{
-    analysis::finding::{Clause, FileId, Finding, Severity},
-    analysis::fix::{self, FixLevel, SideEffect},
-    analysis::report::{Report, SecretsCache},
-    analysis::rule::{Rule, definition::FileRule},
-    base::sort::{group_by_key, sorted_unique},
-    base::source::{FileSpan, Source},
+    analysis::{
+        finding::{Clause, FileId, Finding, Severity},
+        fix::{self, FixLevel, SideEffect},
+        report::{Report, SecretsCache},
+        rule::{Rule, definition::FileRule},
+    },
+    base::{
+        sort::{group_by_key, sorted_unique},
+        source::{FileSpan, Source},
+    },
     engine::lint::{
-        Error, NoNotices, Notices,
+        error::Error,
+        notices::{NoNotices, Notices},
         pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
         request::{file_request::FileRequest, files::Input},
         rules::context::Context,

@@ -3,8 +3,8 @@
 pub(super) mod applied_fixes;
 pub(super) mod fixes;
 pub(super) mod hidden_findings;
-pub(super) mod new_errors;
+pub(crate) mod new_errors;
 mod other_clients;
 mod scope;
 pub(super) mod shared_lines;
-pub(super) mod suppressions;
+pub(crate) mod suppressions;

@@ -12,8 +12,9 @@ use crate::{
     },
     base::{sort::group_by_key, source::Source},
     engine::lint::{
-        Error, Notices,
-        pass::{fixed_file::write, run::Pass},
+        error::Error,
+        notices::Notices,
+        pass::{fixed_file::replace, run::Pass},
     },
     input::{
         client::{Client, DeclaredClient},
@@ -175,7 +176,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
         };
         let Some(after) = lines.values().try_fold(source.clone(), append) else { continue };
 
-        write(&pass.run.tasks[file].input, source, &after)?;
+        replace(&pass.run.tasks[file].input, source, &after)?;
         for line in lines.values() {
             notices.note(&format!(
                 "{}: copied {}={} from {}, so that its comment covers no other client",

@@ -12,9 +12,10 @@ use crate::{
     },
     base::{source::Source, text::pluralize},
     engine::lint::{
-        Error, Notices,
+        error::Error,
+        notices::Notices,
         pass::{
-            fixed_file::write,
+            fixed_file::replace,
             run::{Pass, Run},
         },
         request::{file_request::FileRequest, files::InputSource},
@@ -117,7 +118,7 @@ pub(crate) fn add_suppressions(
                 verify_comments(plan.parsed, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
                     .map_err(side_effect)?;
             }
-            write(&run.tasks[plan.id].input, source, &after)?;
+            replace(&run.tasks[plan.id].input, source, &after)?;
             changed.push(after);
         }
     }

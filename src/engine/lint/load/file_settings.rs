@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::{library_of_file::library_of, streams_module::may_configure_streams};
 use crate::{
     engine::lint::{
-        Error, Notices,
+        error::Error,
+        notices::Notices,
         request::{applied::FileSettings, files::Input, logs, lookup::Lookup, release_clues::ReleaseClues},
     },
     input::{

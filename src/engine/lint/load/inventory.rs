@@ -26,7 +26,9 @@ use crate::{
     analysis::finding::{ClientId, FileId},
     base::{sort::sorted_unique, source::Source},
     engine::lint::{
-        Error, Notices, parallel,
+        error::Error,
+        notices::Notices,
+        parallel,
         request::{
             file_request::FileRequest,
             files::{self, Input, InputSource},

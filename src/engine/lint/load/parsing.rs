@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     engine::lint::{
-        Error,
+        error::Error,
         request::{
             files::{self, Input},
             pipelines::absolute_path,

@@ -19,7 +19,9 @@ use crate::{
         vfs::{Disk, FileSystem},
     },
     engine::lint::{
-        Error, NoNotices, Notices, parallel,
+        error::Error,
+        notices::{NoNotices, Notices},
+        parallel,
         request::{
             documents::DocumentCache, file_request::FileRequest, files::Input, lookup::Lookup,
             options::RunOptions, scope::Scope, task::Task,

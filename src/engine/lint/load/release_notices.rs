@@ -9,8 +9,7 @@ use crate::{
         version::VersionSet,
     },
     engine::lint::{
-        Notices,
-        notices::Detail,
+        notices::{Detail, Notices},
         request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
     },
     input::{

@@ -6,7 +6,8 @@ use super::{file_settings::NewFile, loaded::LoadedFile, services::service_names}
 use crate::{
     base::{sort::sorted_unique, version::Family},
     engine::lint::{
-        Error, Notices,
+        error::Error,
+        notices::Notices,
         request::{
             applied::{FileSettings, ReleaseOrigin},
             lookup::Lookup,

@@ -6,7 +6,11 @@ use super::loaded::{Interest, LoadedFile};
 use crate::{
     analysis::report::NotChecked,
     base::{sort::sorted_unique, text::pluralize, version::VersionSet},
-    engine::lint::{Error, Notices, ReleaseOrigin, Task, notices::Detail},
+    engine::lint::{
+        error::Error,
+        notices::{Detail, Notices},
+        request::{applied::ReleaseOrigin, task::Task},
+    },
     input::{
         client::{Client, ParsedFile},
         document::{Gap, GapKind},

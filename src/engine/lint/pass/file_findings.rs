@@ -17,11 +17,11 @@ use crate::{
     },
     base::{rule_id, sort::sorted_unique, source::Span},
     engine::lint::{
-        Detail,
         load::{
             loaded::{Interest, LoadedFile},
             services,
         },
+        notices::Detail,
         request::lookup::Lookup,
         rules::context::{self, Context},
     },

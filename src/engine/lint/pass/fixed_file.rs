@@ -8,7 +8,7 @@ use crate::{
     analysis::fix::FixLevel,
     base::source::Source,
     engine::lint::{
-        Error,
+        error::Error,
         request::files::{Input, InputSource},
     },
     input::client::ParsedFile,
@@ -45,7 +45,7 @@ pub struct FixedFile {
 
 /// Replaces the contents of a file on disk. Does nothing for in-memory input.
 #[cfg(feature = "system")]
-pub fn write(input: &Input, old: &Source, new: &Source) -> Result<(), Error> {
+pub fn replace(input: &Input, old: &Source, new: &Source) -> Result<(), Error> {
     let InputSource::Disk(path) = &input.place else { return Ok(()) };
     write_over(path, old.bytes(), new.bytes())
         .map_err(|error| Error::Mend { path: input.shown.clone(), error })
@@ -53,7 +53,7 @@ pub fn write(input: &Input, old: &Source, new: &Source) -> Result<(), Error> {
 
 /// Fails for a file on disk, because this build cannot write files. Does nothing for in-memory input.
 #[cfg(not(feature = "system"))]
-pub fn write(input: &Input, _: &Source, _: &Source) -> Result<(), Error> {
+pub fn replace(input: &Input, _: &Source, _: &Source) -> Result<(), Error> {
     let InputSource::Disk(path) = &input.place else { return Ok(()) };
     Err(Error::Write { path: path.clone(), error: std::io::ErrorKind::Unsupported.into() })
 }

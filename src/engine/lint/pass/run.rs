@@ -25,8 +25,8 @@ use crate::{
     base::{source::slash_path, version::VersionSet},
     engine::{
         lint::{
-            Detail, Error, Notices,
             boundary::ReadersAtRisk,
+            error::Error,
             load::{
                 assumed::AssumedBlocks,
                 coverage::{WeakValue, weak_values},
@@ -36,6 +36,7 @@ use crate::{
                 rendering::locations,
                 skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
             },
+            notices::{Detail, Notices},
             parallel,
             request::{
                 applied::ReleaseOrigin,

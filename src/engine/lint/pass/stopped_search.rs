@@ -5,7 +5,7 @@ use std::io;
 use crate::{
     analysis::report::NotChecked,
     engine::lint::{
-        Error, load::inventory::Inventory, request::lookup::Lookup, rules::gate::has_requirements,
+        error::Error, load::inventory::Inventory, request::lookup::Lookup, rules::gate::has_requirements,
     },
     input::{
         document::{Gap, GapKind},

@@ -7,12 +7,16 @@ use crate::{
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
         lint::{
-            Brokers, Context, Error, Lookup, NoNotices, Notices, Scope,
+            error::Error,
             load::{
                 inventory::Inventory, loaded::with_ids, reading::report_unreadable, skipped::report_limits,
             },
-            request::{file_request::FileRequest, files, options::RunOptions},
-            rules::{deployed::DeployedClients, siblings::load_siblings},
+            notices::{NoNotices, Notices},
+            request::{
+                brokers::Brokers, file_request::FileRequest, files, lookup::Lookup, options::RunOptions,
+                scope::Scope,
+            },
+            rules::{context::Context, deployed::DeployedClients, siblings::load_siblings},
         },
         window::{LocatedPipeline, SavedWindows},
     },

@@ -1,7 +1,7 @@
 //! Runs the engine for the commands that list clients or their settings.
 
 #[cfg(feature = "system")]
-pub(super) mod audit;
-pub(super) mod compliance;
-pub(super) mod inspection;
-pub(super) mod listing;
+pub(crate) mod audit;
+pub(crate) mod compliance;
+pub(crate) mod inspection;
+pub(crate) mod listing;

@@ -16,13 +16,17 @@ use super::{
 #[cfg(feature = "system")]
 use crate::workspace::git::WorkTree;
 use crate::{
-    base::sort::sorted_unique,
-    base::source::{normalize_path, slash_path},
-    base::text::pluralize,
-    base::vfs::{FileSystem, ListingCache, Memory, Recording},
-    engine::lint::{Error, Notices},
-    workspace::build_files::{BuildFileDependents, is_build_file},
-    workspace::project::{FILE_NAME, Sourced},
+    base::{
+        sort::sorted_unique,
+        source::{normalize_path, slash_path},
+        text::pluralize,
+        vfs::{FileSystem, ListingCache, Memory, Recording},
+    },
+    engine::lint::{error::Error, notices::Notices},
+    workspace::{
+        build_files::{BuildFileDependents, is_build_file},
+        project::{FILE_NAME, Sourced},
+    },
 };
 
 /// The files that a command was run on, with the lookup for their settings.

@@ -14,9 +14,11 @@ use super::{
     walk::{WalkEntry, walk},
 };
 use crate::{
-    base::source::{Source, normalize_path, slash_path},
-    base::vfs::{Disk, FileKind, FileSystem, Listings, MAX_FILE_SIZE},
-    engine::lint::Error,
+    base::{
+        source::{Source, normalize_path, slash_path},
+        vfs::{Disk, FileKind, FileSystem, Listings, MAX_FILE_SIZE},
+    },
+    engine::lint::error::Error,
 };
 
 /// The maximum size of an input file in bytes, far above that of any client configuration.

@@ -18,19 +18,24 @@ use super::{
 };
 use crate::{
     analysis::rule::ReleaseCertainty,
-    base::source::{Source, escaped, normalize_path},
-    base::spelling,
-    base::version::VersionSet,
-    base::vfs::{Disk, FileSystem, Memory},
-    engine::lint::{Error, Notices},
-    input::assembly::{EditorTexts, Files},
-    input::declared::Layout,
-    input::layout::SourceSet,
-    input::layout::is_in_test_environment,
-    input::named_values::NamedValues,
+    base::{
+        source::{Source, escaped, normalize_path},
+        spelling,
+        version::VersionSet,
+        vfs::{Disk, FileSystem, Memory},
+    },
+    engine::lint::{error::Error, notices::Notices},
+    input::{
+        assembly::{EditorTexts, Files},
+        declared::Layout,
+        layout::{SourceSet, is_in_test_environment},
+        named_values::NamedValues,
+    },
     kafka::Role,
-    workspace::build_files::{DeclaredRelease, Detector},
-    workspace::project::{Project, Projects, Selection, SettingSource, Settings},
+    workspace::{
+        build_files::{DeclaredRelease, Detector},
+        project::{Project, Projects, Selection, SettingSource, Settings},
+    },
 };
 
 /// Resolves the ackward settings for each file.

@@ -4,9 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    base::text::{and_more, format_releases, pluralize},
-    base::version::{Version, VersionSet},
-    engine::lint::Notices,
+    base::{
+        text::{and_more, format_releases, pluralize},
+        version::{Version, VersionSet},
+    },
+    engine::lint::notices::Notices,
 };
 
 /// The maximum number of differing rules or keys to list in a note.

@@ -14,13 +14,12 @@ use super::{
 };
 use crate::{
     analysis::rule::ReleaseCertainty,
-    base::source::slash_path,
     base::{
-        source::normalize_path,
+        source::{normalize_path, slash_path},
         text::and_more,
         version::{Family, Version, VersionSet},
     },
-    engine::lint::{Error, Notices},
+    engine::lint::{error::Error, notices::Notices},
     model::effective::Era,
     workspace::{
         build_files::{DeclaredRelease, Detected},

@@ -17,10 +17,10 @@ use crate::{
     },
     base::version::VersionSet,
     engine::lint::{
-        Error, ReleaseOrigin,
+        error::Error,
         load::{moved_files::MissingFile, reading::Reading},
         request::{
-            applied::{FileLibrary, FileSettings},
+            applied::{FileLibrary, FileSettings, ReleaseOrigin},
             brokers::Brokers,
             files::Input,
             lookup::Lookup,

@@ -9,6 +9,7 @@ use std::{
 
 use super::{
     code_signs::{may_pass_timeout_unseen, sends_in_transactions},
+    context::Context,
     gate::list_every_client,
     groups::ClientGroup,
     offset_pairs::{Pairing, ServiceClients},
@@ -22,7 +23,6 @@ use crate::{
     },
     base::sort::{group_by_key, sorted_unique, unique_in_order},
     engine::lint::{
-        Context, Lookup, Task,
         load::{
             identity_alone::identities_alone,
             inventory::Inventory,
@@ -30,6 +30,7 @@ use crate::{
             loader_index::LoaderIndex,
             pipeline_members::ClientIndex,
         },
+        request::{lookup::Lookup, task::Task},
     },
     input::client::{Client, Host, LayeredClient},
     kafka::Role,

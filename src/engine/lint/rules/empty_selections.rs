@@ -26,7 +26,7 @@ use crate::{
         stage::is_production,
     },
     engine::lint::{
-        Error, NoNotices,
+        error::Error,
         load::{
             declared::lacks_files,
             identity_alone::identities_alone,
@@ -34,6 +34,7 @@ use crate::{
             loaded::{Interest, LoadedFile},
             unread,
         },
+        notices::NoNotices,
         request::{
             applied::FileSettings, file_request::FileRequest, files::named_input, lookup::Lookup, task::Task,
         },

@@ -2,7 +2,7 @@
 
 pub(super) mod assumptions;
 pub(in crate::engine) mod code_signs;
-pub(super) mod context;
+pub(crate) mod context;
 pub(in crate::engine) mod deployed;
 pub(super) mod deployed_protocol;
 pub(super) mod empty_selections;

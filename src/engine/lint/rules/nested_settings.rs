@@ -13,8 +13,8 @@ use crate::{
         version::{Family, VersionSet},
     },
     engine::lint::{
-        NoNotices,
         load::{inventory::Inventory, loaded::LoadedFile},
+        notices::NoNotices,
         request::{
             applied::{FileSettings, ReleaseOrigin},
             lookup::Lookup,

@@ -19,11 +19,12 @@ use crate::{
         vfs::FileKind,
     },
     engine::lint::{
-        Error, Notices,
+        error::Error,
         load::{
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
         },
+        notices::Notices,
         request::file_request::FileRequest,
     },
     input::{client::Client, document::ClientKind, reader},

@@ -7,7 +7,10 @@ use crate::{
     analysis::rows::ListedClient,
     base::source::{file_name, normalize_path},
     engine::{
-        lint::{Listing, NoNotices, Notices},
+        lint::{
+            notices::{NoNotices, Notices},
+            queries::listing::Listing,
+        },
         window::{CheckedWindow, Query, SizedClient, Sizer, SizingError},
     },
     kafka::Role,

@@ -10,7 +10,7 @@ use crate::{
         source::Source,
     },
     engine::{
-        lint::{Listing, NoNotices},
+        lint::{notices::NoNotices, queries::listing::Listing},
         window::{
             CheckedWindow, EditPlan, EditedFiles, Participant, Planner, Query, Selection, SizedClient,
             SizingError,

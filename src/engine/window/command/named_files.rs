@@ -6,7 +6,11 @@ use super::{cases::WindowCase, options::Sizing};
 use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::{
-        lint::{Listing, NoNotices, Notices, ReleaseSpec, files::InputSource},
+        lint::{
+            notices::{NoNotices, Notices},
+            queries::listing::Listing,
+            request::{files::InputSource, release_spec::ReleaseSpec},
+        },
         window::{
             self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse, is_merely_a_layer,
         },

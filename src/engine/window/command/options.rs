@@ -5,7 +5,10 @@ use std::path::{Path, PathBuf};
 use crate::{
     base::source::Source,
     engine::{
-        lint::{Lookup, Overrides, Scope, chosen_profiles},
+        lint::request::{
+            lookup::Lookup,
+            scope::{Overrides, Scope, chosen_profiles},
+        },
         window::{Sizer, SizingError},
     },
     workspace::{

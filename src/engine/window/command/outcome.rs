@@ -4,7 +4,7 @@ use super::Sizing;
 use crate::{
     analysis::{finding::Finding, report::SecretsCache},
     base::rule_id,
-    engine::lint::{Check, Error, NoNotices, Scope},
+    engine::lint::{check::Check, error::Error, notices::NoNotices, request::scope::Scope},
     txn_window::millis::Millis,
 };
 

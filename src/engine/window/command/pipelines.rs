@@ -2,7 +2,7 @@
 
 use super::options::Sizing;
 use crate::engine::{
-    lint::Lookup,
+    lint::request::lookup::Lookup,
     window::{LocatedPipeline, SizingError},
 };
 

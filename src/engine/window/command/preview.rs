@@ -10,7 +10,7 @@ use crate::{
     },
     base::{rule_id, sort::sorted_unique, source::Source},
     engine::{
-        lint::{check_with_overlay, new_findings},
+        lint::{check::check_with_overlay, edit::new_errors::new_findings},
         window::{Query, SizingError},
     },
     txn_window::note::Note,

@@ -6,7 +6,11 @@ use super::{cases::WindowCase, named_files::first_client, options::Sizing};
 use crate::{
     base::text::join_and,
     engine::{
-        lint::{Listing, NoNotices, Notices, note_releases},
+        lint::{
+            load::release_notices::note_releases,
+            notices::{NoNotices, Notices},
+            queries::listing::Listing,
+        },
         window::{
             LocatedPipeline, Query, Selected, SelectedWindow, Selection, SizedClient, Sizer, SizingError,
             select, writers_left_out,

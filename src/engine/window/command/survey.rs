@@ -5,10 +5,15 @@ use std::{path::Path, sync::Arc};
 use super::options::Sizing;
 use crate::{
     analysis::rows::ListedClient,
-    base::source::normalize_path,
-    base::version::{Version, VersionSet},
+    base::{
+        source::normalize_path,
+        version::{Version, VersionSet},
+    },
     engine::{
-        lint::{Brokers, Listing, Notices, note_releases},
+        lint::{
+            load::release_notices::note_releases, notices::Notices, queries::listing::Listing,
+            request::brokers::Brokers,
+        },
         window::{LocatedPipeline, Query, Selected, Selection, SizedClient, Sizer, SizingError, select},
     },
     txn_window::inputs::InputName,

@@ -10,7 +10,12 @@ use super::options::Sizing;
 use crate::{
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
-        lint::{Listing, NoNotices, files, is_ignored_by_git, load_clients},
+        lint::{
+            load::reading::load_clients,
+            notices::NoNotices,
+            queries::listing::Listing,
+            request::{files, ignore_rules::is_ignored_by_git},
+        },
         window::{
             LocatedPipeline, Participant, Query, SizingError, covered_clients, has_referrers, stable_id,
         },

@@ -4,7 +4,11 @@ use super::options::Sizing;
 use crate::{
     analysis::rows::ListedClient,
     engine::{
-        lint::{Brokers, Listing, NoNotices, Scope},
+        lint::{
+            notices::NoNotices,
+            queries::listing::Listing,
+            request::{brokers::Brokers, scope::Scope},
+        },
         window::{Overview, SizingError},
     },
 };

@@ -4,7 +4,13 @@ use std::{collections::BTreeMap, fs, io};
 
 use crate::{
     analysis::fix::FixLevel,
-    engine::lint::{Baselines, Brokers, Check, FixOptions, NoNotices, Scope},
+    engine::lint::{
+        check::Check,
+        compare::baseline::Baselines,
+        notices::NoNotices,
+        pass::fixed_file::FixOptions,
+        request::{brokers::Brokers, scope::Scope},
+    },
     input::reader,
     render::{TextStyle, check::Format},
 };

@@ -4,11 +4,21 @@ use std::{collections::BTreeMap, fs, io, path::Path};
 
 use super::shapes::SHAPES;
 use crate::{
-    analysis::fix::FixLevel,
-    analysis::report::{BaselineRoot, retain_regressions},
-    base::sample::is_sampled,
-    base::source::{Source, steps},
-    engine::lint::{Baselines, Check, FixOptions, NoNotices, Run, RunOptions, Scope},
+    analysis::{
+        fix::FixLevel,
+        report::{BaselineRoot, retain_regressions},
+    },
+    base::{
+        sample::is_sampled,
+        source::{Source, steps},
+    },
+    engine::lint::{
+        check::Check,
+        compare::baseline::Baselines,
+        notices::NoNotices,
+        pass::{fixed_file::FixOptions, run::Run},
+        request::{options::RunOptions, scope::Scope},
+    },
     render::{
         TextStyle,
         check::{Format, diff},

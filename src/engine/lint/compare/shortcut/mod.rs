@@ -27,10 +27,11 @@ use crate::{
     analysis::rows::{Answers, ListedClient},
     base::{version::VersionSet, vfs::FileSystem},
     engine::lint::{
-        Brokers, Error, Notices, Progress, RunOptions, Scope,
+        error::Error,
         load::file_cache::file_cache,
+        notices::{Notices, Progress},
         pass::run::{Pass, Run},
-        request::file_request::FileRequest,
+        request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
     },
     input::client::EvidenceLevel,
 };

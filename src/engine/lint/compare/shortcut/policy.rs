@@ -7,7 +7,8 @@ use super::text_search::matching_files;
 use crate::{
     analysis::{finding::Severity, suppress::may_have_ended_comment},
     engine::lint::{
-        Baselines, NoNotices, compare::gate_notices::disabled_requirement_rules,
+        compare::{baseline::Baselines, gate_notices::disabled_requirement_rules},
+        notices::NoNotices,
         request::file_request::FileRequest,
     },
     workspace::{git::WorkTree, project::MISNAMED_FILE},

@@ -7,7 +7,7 @@ mod gaps;
 mod listed;
 mod packages;
 mod standing;
-mod weak_values;
+pub(crate) mod weak_values;
 
 use std::{
     collections::{BTreeMap, HashMap},

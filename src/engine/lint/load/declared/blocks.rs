@@ -9,7 +9,7 @@ use std::{
 use super::warnings::reject_unlisted_environments;
 use crate::{
     engine::lint::{
-        Error,
+        error::Error,
         load::{assemble::Assemblies, assumed::AssumedBlocks, file_cache::cache_for},
         request::lookup::Lookup,
     },

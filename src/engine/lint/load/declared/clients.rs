@@ -13,8 +13,9 @@ use crate::{
         source::{file_name, slash_path},
     },
     engine::lint::{
-        Error, NoNotices,
+        error::Error,
         load::{families::assign_families, library_of_file::library_of},
+        notices::NoNotices,
         request::{
             files::{named_input, read_error},
             lookup::Lookup,

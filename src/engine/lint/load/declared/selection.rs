@@ -14,8 +14,9 @@ use super::{
 };
 use crate::{
     engine::lint::{
-        Error, Notices,
+        error::Error,
         load::{assemble::Assemblies, assumed::AssumedBlocks},
+        notices::Notices,
         parallel,
         request::lookup::Lookup,
     },

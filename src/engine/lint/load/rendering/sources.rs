@@ -11,8 +11,9 @@ use crate::{
     analysis::finding::FileId,
     base::source::Source,
     engine::lint::{
-        Error, NoNotices,
+        error::Error,
         load::loaded::{Interest, LoadedFile},
+        notices::NoNotices,
         request::{
             file_request::FileRequest,
             files::{Input, InputSource},

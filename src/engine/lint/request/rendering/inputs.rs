@@ -19,19 +19,19 @@ use crate::{
         vfs::Memory,
     },
     engine::lint::{
-        Error, Notices,
-        notices::Detail,
+        error::Error,
+        notices::{Detail, Notices},
         parallel,
         request::{
             file_request::FileRequest,
             files::{Input, InputSource},
         },
     },
-    input::layout::{MAIN_RESOURCES, directories},
     input::{
         assembly::Files,
         config_source::{is_application_file, is_yaml},
         evidence::{SearchScope, has_client_settings, is_searched, search},
+        layout::{MAIN_RESOURCES, directories},
         overlays::{RenderUnit, Tool, absent_dependencies, units_of},
         reader::{configured_module, is_candidate, is_source_code, may_name_module},
     },
