@@ -3,7 +3,7 @@
 use std::{env, io::Write};
 
 use super::Terminal;
-use crate::{engine::lint::notices::Notices, render::escaped};
+use crate::{engine::notices::Notices, render::escaped};
 
 pub(super) fn start(terminal: &mut Terminal) {
     let Some(level) = env::var("ACKWARD_LOG").ok().filter(|level| !level.is_empty()) else { return };

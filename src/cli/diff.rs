@@ -11,7 +11,7 @@ use super::{
 use crate::{
     base::version::Family,
     engine::{
-        lint::notices::Notices,
+        notices::Notices,
         upgrade::{Diff, Sides},
     },
     render::upgrade::DiffReport,

@@ -10,14 +10,16 @@ use super::{
 };
 use crate::{
     base::version::VersionSet,
-    engine::lint::{
-        load::{reading::Reading, release_notices::note_releases},
-        notices::Notices,
-        request::{
-            applied::FileSettings,
-            patches::{Differences, PatchDifference, Patches},
-            task::Task,
+    engine::{
+        lint::{
+            load::{reading::Reading, release_notices::note_releases},
+            request::{
+                applied::FileSettings,
+                patches::{Differences, PatchDifference, Patches},
+                task::Task,
+            },
         },
+        notices::Notices,
     },
     kafka::KeyId,
     model::resolve::ClientConfig,

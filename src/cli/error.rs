@@ -5,7 +5,7 @@ use std::{io, path::PathBuf};
 use crate::{
     base::source::{escaped, slash_path},
     engine::{
-        lint::error::{Error, describe_io_error, did_you_mean},
+        error::{Error, describe_io_error, did_you_mean},
         window::SizingError,
     },
 };

@@ -17,13 +17,13 @@ use crate::{
     },
     engine::{
         lint::{
-            notices::Notices,
             queries::audit::Audit,
             request::{
                 options::{Purpose, RunOptions},
                 scope::Scope,
             },
         },
+        notices::Notices,
         window::command::client_windows,
     },
     input::client::EvidenceLevel,

@@ -12,7 +12,7 @@ use std::{
 
 use indicatif::ProgressBar;
 
-use crate::engine::lint::notices::Progress;
+use crate::engine::notices::Progress;
 
 /// The time before the progress bar appears.
 const DISPLAY_DELAY: Duration = Duration::from_millis(700);

@@ -13,9 +13,9 @@ use clap::{
 use super::CliError;
 use crate::{
     base::source::Source,
-    engine::lint::{
+    engine::{
         error::Error,
-        request::{
+        lint::request::{
             files::MAX_INPUT_SIZE,
             logs::read_stream,
             scope::{Overrides, Scope, chosen_profiles},

@@ -5,7 +5,7 @@ use clap::{Args, ValueEnum};
 use super::{CliError, Status, Terminal, report_file::OutputArgs};
 use crate::{
     analysis::rule::{self, Rule, RuleSet},
-    engine::lint::notices::Notices,
+    engine::notices::Notices,
     render::{
         rule::{write_list, write_list_json},
         rule_reference,

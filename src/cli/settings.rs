@@ -14,19 +14,21 @@ use crate::{
         source::{file_name, normalize_path},
         vfs::{Disk, FileSystem},
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        load::reading::load_clients,
-        notices::NoNotices,
-        request::{
-            applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
-            files::{self, Input},
-            lookup::Lookup,
-            scope::Overrides,
-            task::Task,
-            walk::why_not_found,
-            work_tree::WorkTreeOptions,
+        lint::{
+            load::reading::load_clients,
+            request::{
+                applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
+                files::{self, Input},
+                lookup::Lookup,
+                scope::Overrides,
+                task::Task,
+                walk::why_not_found,
+                work_tree::WorkTreeOptions,
+            },
         },
+        notices::NoNotices,
     },
     input::{client::Client, reader},
     kafka::{KeyId, Role},

@@ -13,7 +13,8 @@ use super::{
 };
 use crate::{
     engine::{
-        lint::{load::reading::Reading, notices::Notices},
+        lint::load::reading::Reading,
+        notices::Notices,
         simulate::{Fault, Simulation},
     },
     render::simulate::{write_json, write_mermaid, write_table, write_text},

@@ -12,7 +12,7 @@ use anstyle::{AnsiColor, Style};
 use super::{CliError, command_guard::CommandGuard, progress::DelayedProgressBar};
 use crate::{
     analysis::fix::{finish_writes_on_signal, write_report},
-    engine::lint::{
+    engine::{
         error::Error,
         notices::{Notices, Progress},
     },

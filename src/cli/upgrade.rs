@@ -11,7 +11,8 @@ use super::{
 use crate::{
     analysis::fix::SideEffect,
     engine::{
-        lint::{edit::new_errors::new_errors, notices::Notices, request::release_spec::ReleaseSpec},
+        lint::{edit::new_errors::new_errors, request::release_spec::ReleaseSpec},
+        notices::Notices,
         upgrade::{ClientUpgrade, LoadedUpgrade, RewriteOptions, Upgrade, UpgradeOptions, WantedGuarantee},
     },
     render::{

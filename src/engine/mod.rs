@@ -1,6 +1,9 @@
 //! The implementation of each command, independent of flags and output formats.
 
+pub(crate) mod error;
 pub mod lint;
+pub(crate) mod notices;
+mod parallel;
 pub mod simulate;
 pub mod upgrade;
 pub(crate) mod window;

@@ -23,7 +23,10 @@ use crate::{
         source::{Encoding, Source, Span},
         vfs::FileSystem,
     },
-    engine::lint::{edit::new_errors::new_errors, notices::NoNotices, single_file::SingleFile},
+    engine::{
+        lint::{edit::new_errors::new_errors, single_file::SingleFile},
+        notices::NoNotices,
+    },
     input::reader,
     render::check::display::DisplayFinding,
 };

@@ -8,13 +8,15 @@ use crate::{
         source::slash_path,
         vfs::{DirEntry, FileKind, FileSystem, Memory},
     },
-    engine::lint::{
-        notices::NoNotices,
-        request::{
-            applied::{FileSettings, ReleaseSelection},
-            task::Task,
+    engine::{
+        lint::{
+            request::{
+                applied::{FileSettings, ReleaseSelection},
+                task::Task,
+            },
+            single_file::SingleFile,
         },
-        single_file::SingleFile,
+        notices::NoNotices,
     },
     input::{client::ParsedFile, reader::is_source_code},
     model::resolve::ClientConfig,

@@ -21,7 +21,7 @@ use crate::{
         source::{Source, Span, escaped},
         vfs::{FileSystem, Recording},
     },
-    engine::lint::{error::Error, notices::Notices, single_file::SingleFile},
+    engine::{error::Error, lint::single_file::SingleFile, notices::Notices},
     render::check::display::{self, DisplayFinding},
     workspace::project,
 };

@@ -16,12 +16,12 @@ use crate::{
             self,
             check::Check,
             load::reading::Reading,
-            notices::NoNotices,
             request::{
                 brokers::Brokers,
                 scope::{Overrides, Scope},
             },
         },
+        notices::NoNotices,
         simulate::{Fault, Simulation},
     },
     kafka::Role,

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use crate::engine::lint::{error::Error, notices::Notices};
+use crate::engine::{error::Error, notices::Notices};
 
 /// Runs a renderer and returns its output as a string.
 pub(super) fn capture(render: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> io::Result<String> {

@@ -15,7 +15,10 @@ use crate::{
         text::{join_and, shell_word},
     },
     cli::Terminal,
-    engine::lint::{edit::suppressions::take_comments, error::Error, pass::run::Run},
+    engine::{
+        error::Error,
+        lint::{edit::suppressions::take_comments, pass::run::Run},
+    },
     workspace::git::unstaged_files,
 };
 

@@ -10,12 +10,12 @@ use crate::{
         suppress::{REASON_PLACEHOLDER, Terms},
     },
     cli::{CliError, Terminal},
-    engine::lint::{
-        notices::Notices,
-        pass::{
+    engine::{
+        lint::pass::{
             fixed_file::{FixOptions, FixedFile},
             run::Run,
         },
+        notices::Notices,
     },
     render::{check::write_patch, pluralize},
 };

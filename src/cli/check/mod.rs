@@ -31,14 +31,16 @@ use crate::{
         rows::Requirement,
     },
     base::text::pluralize,
-    engine::lint::{
-        check::Check,
-        notices::{Detail, Notices},
-        pass::run::Run,
-        request::{
-            options::{Purpose, RunOptions},
-            scope::Overrides,
+    engine::{
+        lint::{
+            check::Check,
+            pass::run::Run,
+            request::{
+                options::{Purpose, RunOptions},
+                scope::Overrides,
+            },
         },
+        notices::{Detail, Notices},
     },
     input::{assembly::unchanged, client::Host},
     render::check::Format,

@@ -15,7 +15,10 @@ use crate::{
     },
     base::{sort::group_by_key, source::escaped, text::shell_word, version::VersionSet},
     cli::{CliError, Terminal, terminal::write_to_file},
-    engine::lint::{notices::Notices, pass::run::Run, request::files::InputSource},
+    engine::{
+        lint::{pass::run::Run, request::files::InputSource},
+        notices::Notices,
+    },
     input::client::EvidenceLevel,
     render::{
         TextStyle,

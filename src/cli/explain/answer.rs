@@ -10,11 +10,13 @@ use crate::{
     },
     base::rule_id,
     cli::{CliError, Status, Terminal, reading::build_scope},
-    engine::lint::{
-        check::Check,
+    engine::{
+        lint::{
+            check::Check,
+            queries::inspection::inspect_clients,
+            request::{options::RunOptions, scope::Overrides},
+        },
         notices::Notices,
-        queries::inspection::inspect_clients,
-        request::{options::RunOptions, scope::Overrides},
     },
     kafka::KeyId,
     render::{

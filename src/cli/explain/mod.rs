@@ -31,7 +31,7 @@ use crate::{
     },
     base::source::decode,
     cli::reading::current_dir,
-    engine::lint::{error::Error, notices::Notices, request::files::MAX_INPUT_SIZE},
+    engine::{error::Error, lint::request::files::MAX_INPUT_SIZE, notices::Notices},
     input::reader,
     kafka::DeliveryGuarantee,
     render::{TextStyle, rule as rule_text, symptom},

@@ -10,7 +10,7 @@ use crate::{
     analysis::fix::{WriteError, write_new},
     base::{source::slash_path, text::join_and},
     cli::{CliError, Terminal},
-    engine::lint::{error::Error, notices::Notices},
+    engine::{error::Error, notices::Notices},
     workspace::git::{Git, display_path},
 };
 

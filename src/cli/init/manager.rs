@@ -13,7 +13,7 @@ use crate::{
         text::{join_and, shell_word},
         vfs::{Disk, FileSystem},
     },
-    engine::lint::error::Error,
+    engine::error::Error,
     workspace::git::{display_path, tracked_files},
 };
 

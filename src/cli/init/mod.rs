@@ -14,10 +14,10 @@ use survey::Survey;
 use super::{CliError, Status, Terminal, reading::current_dir};
 use crate::{
     analysis::fix::create_new,
-    engine::lint::{
+    engine::{
         error::Error,
+        lint::request::{lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
         notices::Notices,
-        request::{lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
     },
     render::pluralize,
     workspace::project::{FILE_NAME, init},

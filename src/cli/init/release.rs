@@ -6,9 +6,9 @@ use super::survey::Survey;
 use crate::{
     base::version::VersionSet,
     cli::CliError,
-    engine::lint::{
+    engine::{
+        lint::request::{files, lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
         notices::NoNotices,
-        request::{files, lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
     },
     workspace::project::FILE_NAME,
 };

@@ -9,14 +9,16 @@ use crate::{
         vfs::{Disk, Memory},
     },
     cli::{CliError, Terminal},
-    engine::lint::{
-        load::reading::Reading,
-        notices::NoNotices,
-        request::{
-            applied::{ReleaseOrigin, ReleaseSelection},
-            files,
-            scope::{Overrides, Scope},
+    engine::{
+        lint::{
+            load::reading::Reading,
+            request::{
+                applied::{ReleaseOrigin, ReleaseSelection},
+                files,
+                scope::{Overrides, Scope},
+            },
         },
+        notices::NoNotices,
     },
     model::classify::{Kind, classify},
     workspace::project::{

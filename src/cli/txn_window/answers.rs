@@ -10,7 +10,7 @@ use crate::{
     base::source::normalize_path,
     cli::CliError,
     engine::{
-        lint::notices::NoNotices,
+        notices::NoNotices,
         window::command::{PossibleInput, Query, Sizing},
     },
     kafka::Role,

@@ -12,7 +12,7 @@ use crate::{
     base::{sort::unique_in_order, source::file_name},
     cli::CliError,
     engine::{
-        lint::notices::Notices,
+        notices::Notices,
         window::command::{CheckedWindow, Preview, Query, WindowStatus},
     },
     render::{

@@ -12,7 +12,7 @@ use crate::{
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
     engine::{
-        lint::notices::Notices,
+        notices::Notices,
         window::command::{Plan, Risk},
     },
     render::txn_window::{

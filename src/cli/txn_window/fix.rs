@@ -5,7 +5,7 @@ use crate::{
     base::sort::unique_in_order,
     cli::{CliError, Status, Terminal},
     engine::{
-        lint::notices::{NoNotices, Notices},
+        notices::{NoNotices, Notices},
         window::command::{CheckedWindow, Plan, Sizing, WindowCase},
     },
     render::escaped,

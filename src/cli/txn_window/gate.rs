@@ -8,7 +8,7 @@ use crate::{
     base::text::shell_word,
     cli::{CliError, Status, Terminal},
     engine::{
-        lint::notices::Notices,
+        notices::Notices,
         window::command::{Cases, CheckedWindow, Query, Sizing, Target, WindowCase, WindowStatus},
     },
     render::{escaped, join_and, pluralize, txn_window::overview},

@@ -32,7 +32,7 @@ use terminal_input::Prompter;
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     engine::{
-        lint::notices::Notices,
+        notices::Notices,
         window::command::{CaseOptions, Cases, CheckedWindow, Sizing, WindowCase, WindowStatus},
     },
     render::txn_window::{exactly_once, overview},

@@ -18,7 +18,9 @@ use crate::{
     base::source::Source,
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
-        lint::{error::Error, notices::Notices, pass::fixed_file::replace, request::files},
+        error::Error,
+        lint::{pass::fixed_file::replace, request::files},
+        notices::Notices,
         window::command::{CheckedWindow, LimitEdit, Overview, Plan, Risk, Sizing, WindowCase},
     },
     input::reader,

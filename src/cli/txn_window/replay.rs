@@ -16,7 +16,7 @@ use crate::{
     },
     cli::CliError,
     engine::{
-        lint::notices::NoNotices,
+        notices::NoNotices,
         window::command::{CaseOptions, Plan, PlanOptions, SaveOutcome, WindowCase},
     },
     render::txn_window::command::command,

@@ -11,7 +11,7 @@ use crate::{
     },
     cli::{CliError, Terminal},
     engine::{
-        lint::notices::Notices,
+        notices::Notices,
         window::command::{
             CheckedWindow, Failure, Query, SaveOutcome, SavedPipeline, Sizing, WindowCase, takes_precedence,
         },

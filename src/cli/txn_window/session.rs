@@ -18,7 +18,7 @@ use super::{
 use crate::{
     analysis::fix::{WriteGuard, finish_writes_on_signal},
     cli::{CliError, Status, Terminal},
-    engine::lint::notices::Notices,
+    engine::notices::Notices,
     render::{join_and, txn_window::overview},
     workspace::project::pipeline::InputConsumer,
 };

@@ -5,10 +5,7 @@ use std::{io, sync::Arc};
 
 use super::{
     edit::{applied_fixes::report_applied_fixes, fixes},
-    error::Error,
     load::{moved_files::verify_pipeline_files, release_notices::report_releases},
-    notices::{Detail, NoNotices, Notices},
-    parallel,
     pass::{
         fixed_file::{FixOptions, replace},
         run::{Pass, Run},
@@ -26,7 +23,12 @@ use crate::{
         source::Source,
         vfs::{Disk, FileSystem, Memory},
     },
-    engine::lint::request::{applied::ReleaseOrigin, options::RunOptions},
+    engine::{
+        error::Error,
+        lint::request::{applied::ReleaseOrigin, options::RunOptions},
+        notices::{Detail, NoNotices, Notices},
+        parallel,
+    },
 };
 
 /// Checks one configuration in memory. `name` is its display path. `settings` is either a release in the

@@ -18,8 +18,6 @@ use super::{
         shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
     },
     edit::{fixes, suppressions},
-    error::Error,
-    notices::{NoNotices, Notices},
     pass::{
         details::RunDetails,
         run::{Pass, Run},
@@ -43,7 +41,11 @@ use crate::{
         version::VersionSet,
         vfs::{Disk, FileSystem},
     },
-    engine::lint::request::options::RunOptions,
+    engine::{
+        error::Error,
+        lint::request::options::RunOptions,
+        notices::{NoNotices, Notices},
+    },
     input::client::EvidenceLevel,
     kafka::Role,
     workspace::git::WorkTree,

@@ -19,10 +19,7 @@ pub(crate) mod compare;
 #[cfg(feature = "system")]
 mod driver;
 pub(crate) mod edit;
-pub(crate) mod error;
 pub(crate) mod load;
-pub(crate) mod notices;
-mod parallel;
 pub(crate) mod pass;
 pub(crate) mod queries;
 pub(crate) mod request;
@@ -33,15 +30,15 @@ pub(crate) mod single_file;
 #[cfg(feature = "system")]
 mod tests;
 
+pub use crate::engine::error::{Error, describe_io_error, did_you_mean};
+pub use crate::engine::notices::{NoNotices, Notices, Progress};
 pub use check::{Check, lint, lint_all};
 #[cfg(feature = "system")]
 pub use compare::base_releases::BaseReleases;
 #[cfg(feature = "system")]
 pub use compare::baseline::Baselines;
-pub use error::{Error, describe_io_error, did_you_mean};
 pub use load::reading::Reading;
 pub use load::release_notices::note_releases;
-pub use notices::{NoNotices, Notices, Progress};
 pub use pass::fixed_file::{FixOptions, FixedFile, replace};
 pub use pass::run::Run;
 pub use request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection};

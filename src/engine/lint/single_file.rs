@@ -8,9 +8,7 @@ use std::{
 use super::{
     check::Check,
     compare::baseline::Baselines,
-    error::Error,
     load::reading::load_requested,
-    notices::{NoNotices, Notices},
     request::{
         applied::FileSettings,
         file_request::FileRequest,
@@ -23,6 +21,10 @@ use super::{
 use crate::{
     analysis::report::Report,
     base::vfs::FileSystem,
+    engine::{
+        error::Error,
+        notices::{NoNotices, Notices},
+    },
     input::{assembly::EditorTexts, client::ParsedFile, reader::is_candidate},
 };
 

@@ -8,16 +8,18 @@ use serde::Deserialize;
 use super::{
     check::Check,
     load::inventory::Inventory,
-    notices::NoNotices,
     request::{file_request::FileRequest, scope::Scope},
 };
-use crate::input::{
-    evidence::{Outline, find_assignments, for_each_name, without_comments},
-    ownership::OwnedLine,
-};
 use crate::{
-    base::sample::{assert_recorded, is_sampled},
-    base::vfs::Disk,
+    base::{
+        sample::{assert_recorded, is_sampled},
+        vfs::Disk,
+    },
+    engine::notices::NoNotices,
+    input::{
+        evidence::{Outline, find_assignments, for_each_name, without_comments},
+        ownership::OwnedLine,
+    },
 };
 
 const BOOT: &str = "<parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>\

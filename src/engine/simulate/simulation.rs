@@ -6,16 +6,18 @@ use serde::Serialize;
 use super::{fault::Fault, run::FaultRun, setup::Setup};
 use crate::{
     base::source::Source,
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{reading::Reading, release_notices::note_releases},
-        notices::{NoNotices, Notices},
-        request::{
-            brokers::Brokers,
-            scope::{Overrides, Scope},
-            task::Task,
+        lint::{
+            load::{reading::Reading, release_notices::note_releases},
+            request::{
+                brokers::Brokers,
+                scope::{Overrides, Scope},
+                task::Task,
+            },
+            rules::context::Context,
         },
-        rules::context::Context,
+        notices::{NoNotices, Notices},
     },
     kafka::Role,
     model::resolve::{ClientConfig, Closeness, ResolvedClient},

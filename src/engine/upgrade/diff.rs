@@ -10,14 +10,16 @@ use crate::{
         rule::File,
     },
     base::version::{Version, VersionSet},
-    engine::lint::{
+    engine::{
         error::Error,
-        load::reading::Reading,
-        notices::Notices,
-        request::{
-            applied::ReleaseOrigin, brokers::Brokers, release_spec::ReleaseSpec, scope::Scope, task::Task,
+        lint::{
+            load::reading::Reading,
+            request::{
+                applied::ReleaseOrigin, brokers::Brokers, release_spec::ReleaseSpec, scope::Scope, task::Task,
+            },
+            rules::context::Context,
         },
-        rules::context::Context,
+        notices::Notices,
     },
     input::client::{Client, Host, ParsedFile},
     kafka::key,

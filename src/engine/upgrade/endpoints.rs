@@ -4,14 +4,14 @@
 use crate::engine::lint::{compare::base_releases::BaseReleases, request::scope::Scope};
 use crate::{
     base::version::{Family, Version},
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::Notices,
-        request::{
+        lint::request::{
             applied::{ReleaseOrigin, ReleaseSelection},
             release_spec::ReleaseSpec,
             task::Task,
         },
+        notices::Notices,
     },
     input::client::ParsedFile,
 };

@@ -12,11 +12,13 @@ use crate::{
         source::{FileSpan, Source},
         version::Version,
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        load::reading::load_clients,
+        lint::{
+            load::reading::load_clients,
+            request::{files, lookup::Lookup},
+        },
         notices::NoNotices,
-        request::{files, lookup::Lookup},
     },
     input::client::{Client, ClientEntry, LayerSetting, LayeredClient, ParsedFile},
     model::{

@@ -4,10 +4,12 @@ use super::run::Upgrade;
 use crate::{
     analysis::report::Report,
     base::{rule_id, source::Source},
-    engine::lint::{
-        check::check_with_overlay,
+    engine::{
         error::Error,
-        request::scope::{Overrides, Scope},
+        lint::{
+            check::check_with_overlay,
+            request::scope::{Overrides, Scope},
+        },
     },
 };
 

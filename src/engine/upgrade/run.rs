@@ -25,13 +25,15 @@ use crate::{
         text::pluralize,
         version::{Version, VersionSet},
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        load::reading::Reading,
+        lint::{
+            load::reading::Reading,
+            pass::fixed_file::replace,
+            request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
+            rules::context::{ClientFindings, Context},
+        },
         notices::Notices,
-        pass::fixed_file::replace,
-        request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
-        rules::context::{ClientFindings, Context},
     },
     input::client::{Client, Host, ParsedFile},
     model::{

@@ -28,19 +28,21 @@ use crate::{
         rule::{Rule, definition::FileRule},
     },
     base::text::join_and,
-    engine::lint::{
+    engine::{
         error::Error,
-        load::inventory::Inventory,
+        lint::{
+            load::inventory::Inventory,
+            request::{
+                file_request::FileRequest,
+                files::{Input, named_input},
+                options::Purpose,
+            },
+            rules::{
+                context::Context,
+                deployed::{DeployedClient, DeployedClients},
+            },
+        },
         notices::NoNotices,
-        request::{
-            file_request::FileRequest,
-            files::{Input, named_input},
-            options::Purpose,
-        },
-        rules::{
-            context::Context,
-            deployed::{DeployedClient, DeployedClients},
-        },
     },
     input::{
         client::Client,

@@ -1,9 +1,8 @@
 //! The errors of `txn-window`.
 
 use crate::{
-    base::source::escaped,
-    base::text::join_and,
-    engine::lint::error::Error,
+    base::{source::escaped, text::join_and},
+    engine::error::Error,
     kafka::Role,
     txn_window::{answer::SolveError, latencies::LatencyError},
 };

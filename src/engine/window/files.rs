@@ -15,12 +15,12 @@ use super::{
 };
 use crate::{
     base::source::{file_name, normalize_path},
-    engine::lint::{
-        notices::Notices,
-        rules::{
+    engine::{
+        lint::rules::{
             code_signs::starts_by_itself,
             deployed::{Configuration, DeployedClient, DeployedClients},
         },
+        notices::Notices,
     },
     input::{config_source::is_application_file, layout::is_properties, reader},
     kafka::Role,

@@ -11,9 +11,9 @@ use super::{
 };
 use crate::{
     base::version::Version,
-    engine::lint::{
+    engine::{
+        lint::rules::{deployed::DeployedClient, offset_pairs::Pairing},
         notices::NoNotices,
-        rules::{deployed::DeployedClient, offset_pairs::Pairing},
     },
     kafka::Role,
     txn_window::{driver::Driver, inputs::InputName, note::Note},

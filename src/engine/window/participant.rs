@@ -9,11 +9,13 @@ use crate::{
         source::Source,
         version::{Version, VersionSet},
     },
-    engine::lint::{
-        load::{loaded::has_plain_files, reading::load_clients},
+    engine::{
+        lint::{
+            load::{loaded::has_plain_files, reading::load_clients},
+            request::{applied::FileSettings, files::Input, lookup::Lookup, task::Task},
+            rules::deployed::Configuration,
+        },
         notices::Notices,
-        request::{applied::FileSettings, files::Input, lookup::Lookup, task::Task},
-        rules::deployed::Configuration,
     },
     input::{
         client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},

@@ -18,11 +18,13 @@ use super::{
 use crate::{
     analysis::{finding::ClientId, rows::ListedClient},
     base::{sort::sorted_unique, text::join_and},
-    engine::lint::{
+    engine::{
         error::Error,
-        load::moved_files::MissingFile,
+        lint::{
+            load::moved_files::MissingFile,
+            rules::deployed::{DeployedClient, DeployedClients},
+        },
         notices::NoNotices,
-        rules::deployed::{DeployedClient, DeployedClients},
     },
     input::client::EvidenceLevel,
     kafka::Role,

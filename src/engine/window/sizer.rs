@@ -11,9 +11,9 @@ use super::{participant::Participant, project_brokers::ProjectBrokers};
 use crate::{
     analysis::rule::BrokerFacts,
     base::source::Source,
-    engine::lint::{
+    engine::{
         error::Error,
-        request::{
+        lint::request::{
             files::{self, Input, InputSource},
             logs,
             lookup::Lookup,

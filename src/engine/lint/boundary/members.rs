@@ -11,11 +11,13 @@ use crate::{
         finding::{ClientId, FileId},
         rows::{ListedClient, merge_branches, rows_to_show},
     },
-    engine::lint::{
-        load::{inventory::Inventory, loaded::LoadedFile, pipeline_members::ClientIndex, redundant_rows},
+    engine::{
+        lint::{
+            load::{inventory::Inventory, loaded::LoadedFile, pipeline_members::ClientIndex, redundant_rows},
+            request::pipelines::ResolvedPipeline,
+            rules::{context::Context, gate::list_every_client},
+        },
         parallel,
-        request::pipelines::ResolvedPipeline,
-        rules::{context::Context, gate::list_every_client},
     },
     input::client::EvidenceLevel,
     kafka::Role,

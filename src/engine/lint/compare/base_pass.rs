@@ -12,19 +12,21 @@ use crate::{
         source::{file_name, normalize_path, slash_path},
         vfs::{FileKind, FileSystem, Memory},
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::{NoNotices, Notices},
-        pass::run::{Pass, Run},
-        request::{
-            brokers::Brokers,
-            file_request::FileRequest,
-            files::{Input, InputSource},
-            lookup::Lookup,
-            rendering::built_dependencies::reveal_downloads,
-            scope::Scope,
+        lint::{
+            pass::run::{Pass, Run},
+            request::{
+                brokers::Brokers,
+                file_request::FileRequest,
+                files::{Input, InputSource},
+                lookup::Lookup,
+                rendering::built_dependencies::reveal_downloads,
+                scope::Scope,
+            },
+            rules::context::Context,
         },
-        rules::context::Context,
+        notices::{NoNotices, Notices},
     },
     input::{layout::is_copy, reader::is_candidate},
     workspace::{

@@ -8,10 +8,9 @@ use crate::{
         source::{Source, normalize_path},
         vfs::{Disk, FileSystem, Memory},
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::NoNotices,
-        request::{
+        lint::request::{
             applied::{ReleaseOrigin, ReleaseSelection},
             files::Input,
             lookup::Lookup,
@@ -20,6 +19,7 @@ use crate::{
             scope::{Overrides, Scope},
             task::Task,
         },
+        notices::NoNotices,
     },
     input::{
         client::{Client, ParsedFile},

@@ -19,17 +19,19 @@ use crate::{
         suppress,
     },
     base::source::{file_name, normalize_path},
-    engine::lint::{
-        notices::Notices,
-        pass::run::{Pass, Run},
-        request::{
-            file_request::FileRequest,
-            rendering::{
-                built_dependencies::{is_built, is_lock},
-                renders::{Render, RenderedFile},
+    engine::{
+        lint::{
+            pass::run::{Pass, Run},
+            request::{
+                file_request::FileRequest,
+                rendering::{
+                    built_dependencies::{is_built, is_lock},
+                    renders::{Render, RenderedFile},
+                },
+                task::Task,
             },
-            task::Task,
         },
+        notices::Notices,
     },
     input::{
         document::{Gap, GapKind},

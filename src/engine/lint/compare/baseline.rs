@@ -25,11 +25,13 @@ use crate::{
         text::pluralize,
         vfs::{Disk, FileSystem},
     },
-    engine::lint::{
+    engine::{
         error::Error,
+        lint::{
+            pass::run::{Pass, Run},
+            request::{file_request::FileRequest, lookup::Lookup},
+        },
         notices::Notices,
-        pass::run::{Pass, Run},
-        request::{file_request::FileRequest, lookup::Lookup},
     },
     workspace::git::display_path_in,
 };

@@ -19,10 +19,10 @@ use crate::{
         text::pluralize,
         vfs::{FileSystem, read_unrestricted},
     },
-    engine::lint::{
+    engine::{
         error::Error,
+        lint::request::{lookup::Lookup, task::Task},
         notices::Notices,
-        request::{lookup::Lookup, task::Task},
     },
     workspace::{build_files::is_build_file, git::paths_not_checked_out},
 };

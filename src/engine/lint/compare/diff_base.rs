@@ -33,13 +33,13 @@ use crate::{
     },
     base::text::join_and,
     engine::{
+        error::Error,
         lint::{
-            error::Error,
-            notices::Notices,
             pass::run::{Pass, Run},
             request::{file_request::FileRequest, scope::Scope},
             rules::context::Context,
         },
+        notices::Notices,
         window::WindowFits,
     },
 };

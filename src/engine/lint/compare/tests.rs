@@ -11,10 +11,12 @@ use crate::{
         sort::sorted_unique,
         vfs::Disk,
     },
-    engine::lint::{
-        check::Check,
+    engine::{
+        lint::{
+            check::Check,
+            request::{file_request::FileRequest, options::RunOptions, scope::Scope},
+        },
         notices::NoNotices,
-        request::{file_request::FileRequest, options::RunOptions, scope::Scope},
     },
 };
 

@@ -9,7 +9,7 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         text::{and_more, pluralize},
     },
-    engine::lint::notices::Notices,
+    engine::notices::Notices,
 };
 
 /// The number of edits that fill a screen.

@@ -19,12 +19,14 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         source::{FileSpan, Source},
     },
-    engine::lint::{
+    engine::{
         error::Error,
+        lint::{
+            pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
+            request::{file_request::FileRequest, files::Input},
+            rules::context::Context,
+        },
         notices::{NoNotices, Notices},
-        pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
-        request::{file_request::FileRequest, files::Input},
-        rules::context::Context,
     },
     input::reader,
 };

@@ -11,10 +11,10 @@ use crate::{
         rule::Rule,
     },
     base::{sort::group_by_key, source::Source},
-    engine::lint::{
+    engine::{
         error::Error,
+        lint::pass::{fixed_file::replace, run::Pass},
         notices::Notices,
-        pass::{fixed_file::replace, run::Pass},
     },
     input::{
         client::{Client, DeclaredClient},

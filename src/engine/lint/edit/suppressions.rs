@@ -11,14 +11,16 @@ use crate::{
         suppress::REASON_PLACEHOLDER,
     },
     base::{source::Source, text::pluralize},
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::Notices,
-        pass::{
-            fixed_file::replace,
-            run::{Pass, Run},
+        lint::{
+            pass::{
+                fixed_file::replace,
+                run::{Pass, Run},
+            },
+            request::{file_request::FileRequest, files::InputSource},
         },
-        request::{file_request::FileRequest, files::InputSource},
+        notices::Notices,
     },
     input::{client::ParsedFile, reader},
     workspace::project::ProjectError,

@@ -11,12 +11,14 @@ use foldhash::HashSet;
 
 use crate::{
     base::sort::sorted_unique,
-    engine::lint::parallel,
-    input::assembly::{AssembledFile, Assembly, Files, WorkerLink, merge},
-    input::client::{LayerSetting, LayeredClient},
-    input::declared::DeclaredBlock,
-    input::evidence::only_configures_tests,
-    input::reader::ASSEMBLERS,
+    engine::parallel,
+    input::{
+        assembly::{AssembledFile, Assembly, Files, WorkerLink, merge},
+        client::{LayerSetting, LayeredClient},
+        declared::DeclaredBlock,
+        evidence::only_configures_tests,
+        reader::ASSEMBLERS,
+    },
 };
 
 /// Identifies a unit, such as an application, by its assembler's index and its root path.

@@ -4,10 +4,12 @@ use std::sync::Arc;
 
 use super::{library_of_file::library_of, streams_module::may_configure_streams};
 use crate::{
-    engine::lint::{
+    engine::{
         error::Error,
+        lint::request::{
+            applied::FileSettings, files::Input, logs, lookup::Lookup, release_clues::ReleaseClues,
+        },
         notices::Notices,
-        request::{applied::FileSettings, files::Input, logs, lookup::Lookup, release_clues::ReleaseClues},
     },
     input::{
         assembly::Files,

@@ -25,17 +25,17 @@ use super::{
 use crate::{
     analysis::finding::{ClientId, FileId},
     base::{sort::sorted_unique, source::Source},
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::Notices,
-        parallel,
-        request::{
+        lint::request::{
             file_request::FileRequest,
             files::{self, Input, InputSource},
             logs,
             rendering::{inputs, renders::Renders},
             task::Task,
         },
+        notices::Notices,
+        parallel,
     },
     input::{
         assembly::{AssembledFile, Files, ProjectInfo as _},

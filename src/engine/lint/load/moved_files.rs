@@ -16,10 +16,9 @@ use crate::{
         stage::Stage,
         text::shell_word,
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::NoNotices,
-        request::{
+        lint::request::{
             file_request::FileRequest,
             files,
             lookup::Lookup,
@@ -27,6 +26,7 @@ use crate::{
             scope::Scope,
             task::Task,
         },
+        notices::NoNotices,
     },
     input::{assembly::ProjectInfo as _, client::Client},
     kafka::Role,

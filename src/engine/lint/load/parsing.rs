@@ -11,9 +11,9 @@ use super::{
     oversized::enforce_limits,
 };
 use crate::{
-    engine::lint::{
+    engine::{
         error::Error,
-        request::{
+        lint::request::{
             files::{self, Input},
             pipelines::absolute_path,
         },

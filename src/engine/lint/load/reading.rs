@@ -18,14 +18,14 @@ use crate::{
         version::VersionSet,
         vfs::{Disk, FileSystem},
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::{NoNotices, Notices},
-        parallel,
-        request::{
+        lint::request::{
             documents::DocumentCache, file_request::FileRequest, files::Input, lookup::Lookup,
             options::RunOptions, scope::Scope, task::Task,
         },
+        notices::{NoNotices, Notices},
+        parallel,
     },
     input::client::ParsedFile,
     model::classify::Kind,

@@ -8,9 +8,9 @@ use crate::{
         text::{pluralize, pluralize_with_verb},
         version::VersionSet,
     },
-    engine::lint::{
+    engine::{
+        lint::request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
         notices::{Detail, Notices},
-        request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
     },
     input::{
         client::{Client, ParsedFile},

@@ -5,15 +5,15 @@ use std::{path::PathBuf, sync::Arc};
 use super::{file_settings::NewFile, loaded::LoadedFile, services::service_names};
 use crate::{
     base::{sort::sorted_unique, version::Family},
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::Notices,
-        request::{
+        lint::request::{
             applied::{FileSettings, ReleaseOrigin},
             lookup::Lookup,
             release_clues::ReleaseClues,
             task::Task,
         },
+        notices::Notices,
     },
     input::{
         assembly::Files,

@@ -6,10 +6,10 @@ use super::loaded::{Interest, LoadedFile};
 use crate::{
     analysis::report::NotChecked,
     base::{sort::sorted_unique, text::pluralize, version::VersionSet},
-    engine::lint::{
+    engine::{
         error::Error,
+        lint::request::{applied::ReleaseOrigin, task::Task},
         notices::{Detail, Notices},
-        request::{applied::ReleaseOrigin, task::Task},
     },
     input::{
         client::{Client, ParsedFile},

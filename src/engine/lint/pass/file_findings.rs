@@ -16,14 +16,16 @@ use crate::{
         suppress::{self, Suppressed},
     },
     base::{rule_id, sort::sorted_unique, source::Span},
-    engine::lint::{
-        load::{
-            loaded::{Interest, LoadedFile},
-            services,
+    engine::{
+        lint::{
+            load::{
+                loaded::{Interest, LoadedFile},
+                services,
+            },
+            request::lookup::Lookup,
+            rules::context::{self, Context},
         },
         notices::Detail,
-        request::lookup::Lookup,
-        rules::context::{self, Context},
     },
     input::{
         client::{Client, EvidenceLevel, ParsedFile},

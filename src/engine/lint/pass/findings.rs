@@ -28,7 +28,6 @@ use crate::{
                 loaded::{Interest, LoadedFile},
                 rendering::locations,
             },
-            parallel,
             request::{lookup::Lookup, options::Purpose},
             rules::{
                 assumptions::Assumptions,
@@ -41,6 +40,7 @@ use crate::{
                 project_text,
             },
         },
+        parallel,
         window::{WindowFinding, WindowResults},
     },
     input::client::{EvidenceLevel, Inference},

@@ -7,9 +7,9 @@ use crate::analysis::fix::write_over;
 use crate::{
     analysis::fix::FixLevel,
     base::source::Source,
-    engine::lint::{
+    engine::{
         error::Error,
-        request::files::{Input, InputSource},
+        lint::request::files::{Input, InputSource},
     },
     input::client::ParsedFile,
 };

@@ -24,9 +24,9 @@ use crate::{
     },
     base::{source::slash_path, version::VersionSet},
     engine::{
+        error::Error,
         lint::{
             boundary::ReadersAtRisk,
-            error::Error,
             load::{
                 assumed::AssumedBlocks,
                 coverage::{WeakValue, weak_values},
@@ -36,8 +36,6 @@ use crate::{
                 rendering::locations,
                 skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
             },
-            notices::{Detail, Notices},
-            parallel,
             request::{
                 applied::ReleaseOrigin,
                 file_request::FileRequest,
@@ -54,6 +52,8 @@ use crate::{
                 siblings::{load_siblings, note_producers_without_broker},
             },
         },
+        notices::{Detail, Notices},
+        parallel,
         window::{SavedWindows, WindowFits, WindowResults},
     },
     input::{

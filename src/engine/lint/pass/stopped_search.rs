@@ -4,8 +4,9 @@ use std::io;
 
 use crate::{
     analysis::report::NotChecked,
-    engine::lint::{
-        error::Error, load::inventory::Inventory, request::lookup::Lookup, rules::gate::has_requirements,
+    engine::{
+        error::Error,
+        lint::{load::inventory::Inventory, request::lookup::Lookup, rules::gate::has_requirements},
     },
     input::{
         document::{Gap, GapKind},

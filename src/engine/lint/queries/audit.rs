@@ -14,13 +14,15 @@ use crate::{
         source::normalize_path,
         vfs::Disk,
     },
-    engine::lint::{
-        compare::baseline::{Baselines, Coverage},
+    engine::{
         error::Error,
+        lint::{
+            compare::baseline::{Baselines, Coverage},
+            pass::run::Pass,
+            request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
+            rules::context::Context,
+        },
         notices::{NoNotices, Notices, Progress},
-        pass::run::Pass,
-        request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
-        rules::context::Context,
     },
     kafka::{DeliveryUse, is_secret_key},
     workspace::project::{Declaration, DeclarationKind},

@@ -9,12 +9,14 @@ use crate::{
         rows::{ListedClient, RowDetail, for_each_resolved_client},
     },
     base::vfs::Disk,
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{inventory::Inventory, loaded::Interest, redundant_rows},
+        lint::{
+            load::{inventory::Inventory, loaded::Interest, redundant_rows},
+            request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
+            rules::{context::Context, gate::list_file_clients},
+        },
         notices::NoNotices,
-        request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
-        rules::{context::Context, gate::list_file_clients},
     },
     input::client::EvidenceLevel,
     model::resolve::ResolvedClient,

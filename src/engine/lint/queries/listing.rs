@@ -6,18 +6,18 @@ use crate::{
     analysis::report::NotChecked,
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
+        error::Error,
         lint::{
-            error::Error,
             load::{
                 inventory::Inventory, loaded::with_ids, reading::report_unreadable, skipped::report_limits,
             },
-            notices::{NoNotices, Notices},
             request::{
                 brokers::Brokers, file_request::FileRequest, files, lookup::Lookup, options::RunOptions,
                 scope::Scope,
             },
             rules::{context::Context, deployed::DeployedClients, siblings::load_siblings},
         },
+        notices::{NoNotices, Notices},
         window::{LocatedPipeline, SavedWindows},
     },
     kafka::Role,

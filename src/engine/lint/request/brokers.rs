@@ -9,7 +9,7 @@ use super::{documents::DocumentCache, files, lookup::Lookup, release_spec};
 use crate::{
     analysis::rule::{BrokerFacts, Fact},
     base::source::Source,
-    engine::lint::error::Error,
+    engine::error::Error,
     input::{
         client::ParsedFile,
         document::{ClientKind, Syntax},

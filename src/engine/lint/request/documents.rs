@@ -5,7 +5,7 @@ use std::{collections::HashMap, sync::Arc};
 use super::files::{self, Input, InputSource};
 use crate::{
     base::source::Source,
-    engine::lint::error::Error,
+    engine::error::Error,
     input::{client::ParsedFile, reader},
 };
 

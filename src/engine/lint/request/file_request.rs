@@ -22,7 +22,7 @@ use crate::{
         text::pluralize,
         vfs::{FileSystem, ListingCache, Memory, Recording},
     },
-    engine::lint::{error::Error, notices::Notices},
+    engine::{error::Error, notices::Notices},
     workspace::{
         build_files::{BuildFileDependents, is_build_file},
         project::{FILE_NAME, Sourced},

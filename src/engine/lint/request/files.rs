@@ -18,7 +18,7 @@ use crate::{
         source::{Source, normalize_path, slash_path},
         vfs::{Disk, FileKind, FileSystem, Listings, MAX_FILE_SIZE},
     },
-    engine::lint::error::Error,
+    engine::error::Error,
 };
 
 /// The maximum size of an input file in bytes, far above that of any client configuration.

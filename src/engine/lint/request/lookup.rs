@@ -24,7 +24,7 @@ use crate::{
         version::VersionSet,
         vfs::{Disk, FileSystem, Memory},
     },
-    engine::lint::{error::Error, notices::Notices},
+    engine::{error::Error, notices::Notices},
     input::{
         assembly::{EditorTexts, Files},
         declared::Layout,

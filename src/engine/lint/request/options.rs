@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use foldhash::HashSet;
 
-use crate::{analysis::rows::Requirement, engine::lint::notices::Detail, workspace::rendering::Renderer};
+use crate::{analysis::rows::Requirement, engine::notices::Detail, workspace::rendering::Renderer};
 
 /// The options of a run that only the commands can set. They do not change once the run has started.
 #[derive(Clone, Debug, Default)]

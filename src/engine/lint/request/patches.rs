@@ -8,7 +8,7 @@ use crate::{
         text::{and_more, format_releases, pluralize},
         version::{Version, VersionSet},
     },
-    engine::lint::notices::Notices,
+    engine::notices::Notices,
 };
 
 /// The maximum number of differing rules or keys to list in a note.

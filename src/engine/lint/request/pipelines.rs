@@ -10,7 +10,7 @@ use super::{brokers::Brokers, files::Input, lookup::Lookup};
 use crate::{
     analysis::rule::BrokerFacts,
     base::source::normalize_path,
-    engine::lint::error::Error,
+    engine::error::Error,
     input::{declared::DeclaredBlock, layout::SourceSet},
     kafka::Role,
     workspace::project::{Pipeline, Spanned},

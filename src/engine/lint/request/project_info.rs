@@ -17,7 +17,7 @@ use crate::{
         sort::sorted_unique,
         source::{FileSpan, Source, Span, file_name},
     },
-    engine::lint::notices::NoNotices,
+    engine::notices::NoNotices,
     input::{
         assembly::{ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, ProjectInfo},
         document::DeclaredReleases,

@@ -19,7 +19,7 @@ use crate::{
         text::and_more,
         version::{Family, Version, VersionSet},
     },
-    engine::lint::{error::Error, notices::Notices},
+    engine::{error::Error, notices::Notices},
     model::effective::Era,
     workspace::{
         build_files::{DeclaredRelease, Detected},

@@ -8,7 +8,7 @@ use crate::{
         text::format_releases,
         version::{Family, Version, VersionSet},
     },
-    engine::lint::error::Error,
+    engine::error::Error,
     kafka::apache_release_for_platform,
     model::effective::Era,
     workspace::build_files::{DeclaredRelease, Detected, vendor_release},

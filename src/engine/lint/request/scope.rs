@@ -7,7 +7,7 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use crate::{
     analysis::rule::{RuleSet, rules},
     base::source::Source,
-    engine::lint::{error::Error, notices::Notices},
+    engine::{error::Error, notices::Notices},
     kafka::Role,
     workspace::project::{FailOn, Settings, Sourced, anchor_leading_dot, nearest, settings::RuleToggle},
 };

@@ -11,7 +11,7 @@ use crate::{
         source::{Source, file_name, normalize_path},
         vfs::read_unrestricted,
     },
-    engine::lint::{error::Error, notices::Notices},
+    engine::{error::Error, notices::Notices},
     input::named_values::NamedValues,
     workspace::{
         git::{display_path_in, repository_root_in},

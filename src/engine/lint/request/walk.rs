@@ -11,12 +11,16 @@ use ignore::gitignore::Gitignore;
 
 use super::ignore_rules::IgnoreRules;
 use crate::{
-    base::text::pluralize,
-    base::vfs::{DirEntry, DiskCase, FileKind, FileSystem, Listings},
-    engine::lint::{error::describe_io_error, parallel},
-    input::evidence::{is_searched, may_have_evidence},
-    input::layout::{SkipReason, is_copy, skip_reason},
-    input::reader::is_candidate,
+    base::{
+        text::pluralize,
+        vfs::{DirEntry, DiskCase, FileKind, FileSystem, Listings},
+    },
+    engine::{error::describe_io_error, parallel},
+    input::{
+        evidence::{is_searched, may_have_evidence},
+        layout::{SkipReason, is_copy, skip_reason},
+        reader::is_candidate,
+    },
 };
 
 /// A path found by a directory walk.

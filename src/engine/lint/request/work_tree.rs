@@ -13,7 +13,7 @@ use crate::{
         text::shell_word,
         vfs::{Disk, FileSystem, Recording},
     },
-    engine::lint::{error::Error, notices::NoNotices},
+    engine::{error::Error, notices::NoNotices},
     input::reader::is_candidate,
     workspace::{
         build_files::is_build_file,

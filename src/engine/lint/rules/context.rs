@@ -16,17 +16,19 @@ use crate::{
         suppress::{self, Suppressed},
     },
     base::version::VersionSet,
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{moved_files::MissingFile, reading::Reading},
-        request::{
-            applied::{FileLibrary, FileSettings, ReleaseOrigin},
-            brokers::Brokers,
-            files::Input,
-            lookup::Lookup,
-            patches::PatchDifference,
-            pipelines::Pipelines,
-            task::Task,
+        lint::{
+            load::{moved_files::MissingFile, reading::Reading},
+            request::{
+                applied::{FileLibrary, FileSettings, ReleaseOrigin},
+                brokers::Brokers,
+                files::Input,
+                lookup::Lookup,
+                patches::PatchDifference,
+                pipelines::Pipelines,
+                task::Task,
+            },
         },
     },
     input::client::{Client, ParsedFile},

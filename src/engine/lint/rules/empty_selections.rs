@@ -25,19 +25,22 @@ use crate::{
         source::{escaped, normalize_path, slash_path},
         stage::is_production,
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{
-            declared::lacks_files,
-            identity_alone::identities_alone,
-            inventory::Inventory,
-            loaded::{Interest, LoadedFile},
-            unread,
+        lint::{
+            load::{
+                declared::lacks_files,
+                identity_alone::identities_alone,
+                inventory::Inventory,
+                loaded::{Interest, LoadedFile},
+                unread,
+            },
+            request::{
+                applied::FileSettings, file_request::FileRequest, files::named_input, lookup::Lookup,
+                task::Task,
+            },
         },
         notices::NoNotices,
-        request::{
-            applied::FileSettings, file_request::FileRequest, files::named_input, lookup::Lookup, task::Task,
-        },
     },
     input::{
         client::Client,

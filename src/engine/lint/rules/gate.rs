@@ -29,23 +29,25 @@ use crate::{
         source::normalize_path,
         version::{Family, VersionSet},
     },
-    engine::lint::{
-        load::{
-            identity_alone::identities_alone,
-            inventory::Inventory,
-            loaded::{Interest, LoadedFile},
-            overridden::Overridden,
-            redundant_rows,
-            rendering::locations,
-            unread::{gaps_outside_tests, required_unread_clients},
+    engine::{
+        lint::{
+            load::{
+                identity_alone::identities_alone,
+                inventory::Inventory,
+                loaded::{Interest, LoadedFile},
+                overridden::Overridden,
+                redundant_rows,
+                rendering::locations,
+                unread::{gaps_outside_tests, required_unread_clients},
+            },
+            request::{
+                applied::{ReleaseOrigin, ReleaseSelection, is_complete_for_requirements},
+                lookup::Lookup,
+                options::Purpose,
+                rendering::renders::RenderedFile,
+            },
         },
         parallel,
-        request::{
-            applied::{ReleaseOrigin, ReleaseSelection, is_complete_for_requirements},
-            lookup::Lookup,
-            options::Purpose,
-            rendering::renders::RenderedFile,
-        },
     },
     input::{
         client::{Client, EvidenceLevel},

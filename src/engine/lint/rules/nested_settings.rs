@@ -12,15 +12,17 @@ use crate::{
         source::{FileSpan, Source, normalize_path},
         version::{Family, VersionSet},
     },
-    engine::lint::{
-        load::{inventory::Inventory, loaded::LoadedFile},
-        notices::NoNotices,
-        request::{
-            applied::{FileSettings, ReleaseOrigin},
-            lookup::Lookup,
-            release_clues::ReleaseClues,
-            release_spec::ReleaseSpec,
+    engine::{
+        lint::{
+            load::{inventory::Inventory, loaded::LoadedFile},
+            request::{
+                applied::{FileSettings, ReleaseOrigin},
+                lookup::Lookup,
+                release_clues::ReleaseClues,
+                release_spec::ReleaseSpec,
+            },
         },
+        notices::NoNotices,
     },
     input::{
         client::Client,

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use crate::{
     analysis::rule::BrokerFacts,
     base::source::{Source, normalize_path},
-    engine::lint::{
+    engine::{
+        lint::request::{files, lookup::Lookup, scope::Scope},
         parallel,
-        request::{files, lookup::Lookup, scope::Scope},
     },
     input::{
         assembly::ProjectInfo,

@@ -18,14 +18,16 @@ use crate::{
         text::and_more,
         vfs::FileKind,
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{
-            inventory::Inventory,
-            loaded::{Interest, LoadedFile},
+        lint::{
+            load::{
+                inventory::Inventory,
+                loaded::{Interest, LoadedFile},
+            },
+            request::file_request::FileRequest,
         },
         notices::Notices,
-        request::file_request::FileRequest,
     },
     input::{client::Client, document::ClientKind, reader},
     kafka::{BrokerSetting, Role, java_trim, key},

@@ -7,10 +7,8 @@ use crate::{
     analysis::rows::ListedClient,
     base::source::{file_name, normalize_path},
     engine::{
-        lint::{
-            notices::{NoNotices, Notices},
-            queries::listing::Listing,
-        },
+        lint::queries::listing::Listing,
+        notices::{NoNotices, Notices},
         window::{CheckedWindow, Query, SizedClient, Sizer, SizingError},
     },
     kafka::Role,

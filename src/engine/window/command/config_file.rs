@@ -5,7 +5,7 @@ use std::{fs, io, path::Path};
 use crate::{
     analysis::fix::{create_new, write_over},
     base::source::Source,
-    engine::lint::error::Error,
+    engine::error::Error,
     workspace::{git::display_path, project::Config},
 };
 

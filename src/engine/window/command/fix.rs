@@ -10,7 +10,8 @@ use crate::{
         source::Source,
     },
     engine::{
-        lint::{notices::NoNotices, queries::listing::Listing},
+        lint::queries::listing::Listing,
+        notices::NoNotices,
         window::{
             CheckedWindow, EditPlan, EditedFiles, Participant, Planner, Query, Selection, SizedClient,
             SizingError,

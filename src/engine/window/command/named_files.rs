@@ -7,10 +7,10 @@ use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::{
         lint::{
-            notices::{NoNotices, Notices},
             queries::listing::Listing,
             request::{files::InputSource, release_spec::ReleaseSpec},
         },
+        notices::{NoNotices, Notices},
         window::{
             self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse, is_merely_a_layer,
         },

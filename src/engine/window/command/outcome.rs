@@ -4,7 +4,11 @@ use super::Sizing;
 use crate::{
     analysis::{finding::Finding, report::SecretsCache},
     base::rule_id,
-    engine::lint::{check::Check, error::Error, notices::NoNotices, request::scope::Scope},
+    engine::{
+        error::Error,
+        lint::{check::Check, request::scope::Scope},
+        notices::NoNotices,
+    },
     txn_window::millis::Millis,
 };
 

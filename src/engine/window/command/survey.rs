@@ -10,10 +10,8 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::{
-        lint::{
-            load::release_notices::note_releases, notices::Notices, queries::listing::Listing,
-            request::brokers::Brokers,
-        },
+        lint::{load::release_notices::note_releases, queries::listing::Listing, request::brokers::Brokers},
+        notices::Notices,
         window::{LocatedPipeline, Query, Selected, Selection, SizedClient, Sizer, SizingError, select},
     },
     txn_window::inputs::InputName,

@@ -3,7 +3,7 @@ use crate::{
     analysis::finding::Severity,
     base::version::Version,
     engine::{
-        lint::notices::NoNotices,
+        notices::NoNotices,
         window::{answer_for, brokers},
     },
     txn_window::{

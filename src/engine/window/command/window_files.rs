@@ -12,10 +12,10 @@ use crate::{
     engine::{
         lint::{
             load::reading::load_clients,
-            notices::NoNotices,
             queries::listing::Listing,
             request::{files, ignore_rules::is_ignored_by_git},
         },
+        notices::NoNotices,
         window::{
             LocatedPipeline, Participant, Query, SizingError, covered_clients, has_referrers, stable_id,
         },

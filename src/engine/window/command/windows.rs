@@ -5,10 +5,10 @@ use crate::{
     analysis::rows::ListedClient,
     engine::{
         lint::{
-            notices::NoNotices,
             queries::listing::Listing,
             request::{brokers::Brokers, scope::Scope},
         },
+        notices::NoNotices,
         window::{Overview, SizingError},
     },
 };

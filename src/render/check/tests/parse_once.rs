@@ -4,12 +4,14 @@ use std::{collections::BTreeMap, fs, io};
 
 use crate::{
     analysis::fix::FixLevel,
-    engine::lint::{
-        check::Check,
-        compare::baseline::Baselines,
+    engine::{
+        lint::{
+            check::Check,
+            compare::baseline::Baselines,
+            pass::fixed_file::FixOptions,
+            request::{brokers::Brokers, scope::Scope},
+        },
         notices::NoNotices,
-        pass::fixed_file::FixOptions,
-        request::{brokers::Brokers, scope::Scope},
     },
     input::reader,
     render::{TextStyle, check::Format},

@@ -12,12 +12,14 @@ use crate::{
         sample::is_sampled,
         source::{Source, steps},
     },
-    engine::lint::{
-        check::Check,
-        compare::baseline::Baselines,
+    engine::{
+        lint::{
+            check::Check,
+            compare::baseline::Baselines,
+            pass::{fixed_file::FixOptions, run::Run},
+            request::{options::RunOptions, scope::Scope},
+        },
         notices::NoNotices,
-        pass::{fixed_file::FixOptions, run::Run},
-        request::{options::RunOptions, scope::Scope},
     },
     render::{
         TextStyle,

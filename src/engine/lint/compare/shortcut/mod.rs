@@ -26,12 +26,14 @@ use super::{base_pass::History, review::Comparison};
 use crate::{
     analysis::rows::{Answers, ListedClient},
     base::{version::VersionSet, vfs::FileSystem},
-    engine::lint::{
+    engine::{
         error::Error,
-        load::file_cache::file_cache,
+        lint::{
+            load::file_cache::file_cache,
+            pass::run::{Pass, Run},
+            request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
+        },
         notices::{Notices, Progress},
-        pass::run::{Pass, Run},
-        request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
     },
     input::client::EvidenceLevel,
 };

@@ -2,9 +2,9 @@
 
 use crate::{
     base::source::decode,
-    engine::lint::{
+    engine::{
+        lint::request::{files::Input, lookup::Lookup},
         parallel,
-        request::{files::Input, lookup::Lookup},
     },
 };
 

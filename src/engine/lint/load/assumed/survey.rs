@@ -14,13 +14,15 @@ use crate::{
         stage::Stage,
         vfs::FileKind,
     },
-    engine::lint::{
-        load::{
-            assemble::{assemble, assembly_units_for},
-            file_cache::cache_for,
+    engine::{
+        lint::{
+            load::{
+                assemble::{assemble, assembly_units_for},
+                file_cache::cache_for,
+            },
+            request::lookup::Lookup,
         },
         parallel,
-        request::lookup::Lookup,
     },
     input::{
         assembly::{AssembledFile, Files},

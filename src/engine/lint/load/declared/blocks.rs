@@ -8,10 +8,12 @@ use std::{
 
 use super::warnings::reject_unlisted_environments;
 use crate::{
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{assemble::Assemblies, assumed::AssumedBlocks, file_cache::cache_for},
-        request::lookup::Lookup,
+        lint::{
+            load::{assemble::Assemblies, assumed::AssumedBlocks, file_cache::cache_for},
+            request::lookup::Lookup,
+        },
     },
     input::{
         assembly::Files,

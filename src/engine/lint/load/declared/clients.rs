@@ -12,15 +12,17 @@ use crate::{
         sort::sorted_unique,
         source::{file_name, slash_path},
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{families::assign_families, library_of_file::library_of},
-        notices::NoNotices,
-        request::{
-            files::{named_input, read_error},
-            lookup::Lookup,
-            task::Task,
+        lint::{
+            load::{families::assign_families, library_of_file::library_of},
+            request::{
+                files::{named_input, read_error},
+                lookup::Lookup,
+                task::Task,
+            },
         },
+        notices::NoNotices,
     },
     input::{
         assembly::{Assembly, Files},

@@ -13,12 +13,14 @@ use super::{
     warnings::{describe_empty_service, find_warnings},
 };
 use crate::{
-    engine::lint::{
+    engine::{
         error::Error,
-        load::{assemble::Assemblies, assumed::AssumedBlocks},
+        lint::{
+            load::{assemble::Assemblies, assumed::AssumedBlocks},
+            request::lookup::Lookup,
+        },
         notices::Notices,
         parallel,
-        request::lookup::Lookup,
     },
     input::{
         assembly::{AssembledFile, Assembly, Files, merge_into},

@@ -10,19 +10,21 @@ use super::gaps::{disabled_clients, failed_renders};
 use crate::{
     analysis::finding::FileId,
     base::source::Source,
-    engine::lint::{
+    engine::{
         error::Error,
-        load::loaded::{Interest, LoadedFile},
-        notices::NoNotices,
-        request::{
-            file_request::FileRequest,
-            files::{Input, InputSource},
-            rendering::{
-                inputs::{is_hidden_from_readers, unnamed_input},
-                renders::Renders,
+        lint::{
+            load::loaded::{Interest, LoadedFile},
+            request::{
+                file_request::FileRequest,
+                files::{Input, InputSource},
+                rendering::{
+                    inputs::{is_hidden_from_readers, unnamed_input},
+                    renders::Renders,
+                },
+                task::Task,
             },
-            task::Task,
         },
+        notices::NoNotices,
     },
     input::{
         assembly::Files,

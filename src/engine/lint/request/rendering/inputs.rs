@@ -18,14 +18,14 @@ use crate::{
         text::{join_and, pluralize},
         vfs::Memory,
     },
-    engine::lint::{
+    engine::{
         error::Error,
-        notices::{Detail, Notices},
-        parallel,
-        request::{
+        lint::request::{
             file_request::FileRequest,
             files::{Input, InputSource},
         },
+        notices::{Detail, Notices},
+        parallel,
     },
     input::{
         assembly::Files,

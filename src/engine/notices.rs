@@ -1,6 +1,6 @@
 //! Messages and progress updates that a run emits in addition to its report.
 
-use super::error::Error;
+use crate::engine::error::Error;
 
 /// A receiver for messages that are not findings.
 ///

@@ -3,7 +3,7 @@
 #[cfg(feature = "system")]
 use rayon::prelude::*;
 
-use super::notices::Notices;
+use crate::engine::notices::Notices;
 
 /// The minimum number of items to process in parallel. With fewer, starting threads costs more than it saves.
 const THRESHOLD: usize = 32;
