@@ -11,15 +11,13 @@ use super::{
 use crate::{
     base::version::VersionSet,
     engine::{
-        lint::{
-            load::{reading::Reading, release_notices::note_releases},
-            request::{
-                applied::FileSettings,
-                patches::{Differences, PatchDifference, Patches},
-                task::Task,
-            },
-        },
+        lint::load::{reading::Reading, release_notices::note_releases},
         notices::Notices,
+        request::{
+            applied::FileSettings,
+            patches::{Differences, PatchDifference, Patches},
+            task::Task,
+        },
     },
     kafka::KeyId,
     model::resolve::ClientConfig,

@@ -16,14 +16,12 @@ use crate::{
         text::pluralize,
     },
     engine::{
-        lint::{
-            queries::audit::Audit,
-            request::{
-                options::{Purpose, RunOptions},
-                scope::Scope,
-            },
-        },
+        lint::queries::audit::Audit,
         notices::Notices,
+        request::{
+            options::{Purpose, RunOptions},
+            scope::Scope,
+        },
         window::command::client_windows,
     },
     input::client::EvidenceLevel,

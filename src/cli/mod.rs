@@ -33,8 +33,8 @@ use std::{ffi::OsString, process::ExitCode};
 use clap::{ColorChoice, CommandFactory, error::ErrorKind};
 
 use crate::engine::{
-    lint::request::{lookup::Lookup, scope::Overrides},
     notices::Notices,
+    request::{lookup::Lookup, scope::Overrides},
 };
 pub use args::Cli;
 use args::{Command, suggest_subcommand};

@@ -15,7 +15,7 @@ use crate::{
     base::source::Source,
     engine::{
         error::Error,
-        lint::request::{
+        request::{
             files::MAX_INPUT_SIZE,
             logs::read_stream,
             scope::{Overrides, Scope, chosen_profiles},

@@ -11,7 +11,7 @@ use super::{CliError, Terminal};
 use crate::{
     analysis::report::DEFAULT_FILE,
     base::source::slash_path,
-    engine::lint::request::files,
+    engine::request::files,
     input::{
         document::Syntax,
         evidence::{SearchScope, search},

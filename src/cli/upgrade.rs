@@ -11,8 +11,9 @@ use super::{
 use crate::{
     analysis::fix::SideEffect,
     engine::{
-        lint::{edit::new_errors::new_errors, request::release_spec::ReleaseSpec},
+        lint::edit::new_errors::new_errors,
         notices::Notices,
+        request::release_spec::ReleaseSpec,
         upgrade::{ClientUpgrade, LoadedUpgrade, RewriteOptions, Upgrade, UpgradeOptions, WantedGuarantee},
     },
     render::{

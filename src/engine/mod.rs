@@ -4,6 +4,7 @@ pub(crate) mod error;
 pub mod lint;
 pub(crate) mod notices;
 mod parallel;
+pub(crate) mod request;
 pub mod simulate;
 pub mod upgrade;
 pub(crate) mod window;

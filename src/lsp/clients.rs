@@ -9,14 +9,12 @@ use crate::{
         vfs::{DirEntry, FileKind, FileSystem, Memory},
     },
     engine::{
-        lint::{
-            request::{
-                applied::{FileSettings, ReleaseSelection},
-                task::Task,
-            },
-            single_file::SingleFile,
-        },
+        lint::single_file::SingleFile,
         notices::NoNotices,
+        request::{
+            applied::{FileSettings, ReleaseSelection},
+            task::Task,
+        },
     },
     input::{client::ParsedFile, reader::is_source_code},
     model::resolve::ClientConfig,

@@ -12,16 +12,12 @@ use crate::{
     analysis::rule::rule,
     base::{source::Source, version::Family, vfs::Memory},
     engine::{
-        lint::{
-            self,
-            check::Check,
-            load::reading::Reading,
-            request::{
-                brokers::Brokers,
-                scope::{Overrides, Scope},
-            },
-        },
+        lint::{self, check::Check, load::reading::Reading},
         notices::NoNotices,
+        request::{
+            brokers::Brokers,
+            scope::{Overrides, Scope},
+        },
         simulate::{Fault, Simulation},
     },
     kafka::Role,

@@ -9,7 +9,7 @@ use crate::{
         rule::{CheckTarget, File},
     },
     base::source::escaped,
-    engine::lint::{request::task::Task, rules::context::Context},
+    engine::{lint::rules::context::Context, request::task::Task},
     input::client::ParsedFile,
     kafka::Role,
 };

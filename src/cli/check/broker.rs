@@ -9,7 +9,7 @@ use crate::{
         CliError,
         reading::{ReadingArgs, is_stdin, read_stdin},
     },
-    engine::lint::request::brokers::Brokers,
+    engine::request::brokers::Brokers,
 };
 
 // Options that describe the brokers.

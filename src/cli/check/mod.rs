@@ -32,15 +32,12 @@ use crate::{
     },
     base::text::pluralize,
     engine::{
-        lint::{
-            check::Check,
-            pass::run::Run,
-            request::{
-                options::{Purpose, RunOptions},
-                scope::Overrides,
-            },
-        },
+        lint::{check::Check, pass::run::Run},
         notices::{Detail, Notices},
+        request::{
+            options::{Purpose, RunOptions},
+            scope::Overrides,
+        },
     },
     input::{assembly::unchanged, client::Host},
     render::check::Format,

@@ -11,12 +11,9 @@ use crate::{
     base::rule_id,
     cli::{CliError, Status, Terminal, reading::build_scope},
     engine::{
-        lint::{
-            check::Check,
-            queries::inspection::inspect_clients,
-            request::{options::RunOptions, scope::Overrides},
-        },
+        lint::{check::Check, queries::inspection::inspect_clients},
         notices::Notices,
+        request::{options::RunOptions, scope::Overrides},
     },
     kafka::KeyId,
     render::{

@@ -31,7 +31,7 @@ use crate::{
     },
     base::source::decode,
     cli::reading::current_dir,
-    engine::{error::Error, lint::request::files::MAX_INPUT_SIZE, notices::Notices},
+    engine::{error::Error, notices::Notices, request::files::MAX_INPUT_SIZE},
     input::reader,
     kafka::DeliveryGuarantee,
     render::{TextStyle, rule as rule_text, symptom},

@@ -16,8 +16,8 @@ use crate::{
     analysis::fix::create_new,
     engine::{
         error::Error,
-        lint::request::{lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
         notices::Notices,
+        request::{lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
     },
     render::pluralize,
     workspace::project::{FILE_NAME, init},

@@ -7,8 +7,8 @@ use crate::{
     base::version::VersionSet,
     cli::CliError,
     engine::{
-        lint::request::{files, lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
         notices::NoNotices,
+        request::{files, lookup::Lookup, release_spec::ReleaseSpec, scope::Overrides},
     },
     workspace::project::FILE_NAME,
 };

@@ -10,15 +10,13 @@ use crate::{
     },
     cli::{CliError, Terminal},
     engine::{
-        lint::{
-            load::reading::Reading,
-            request::{
-                applied::{ReleaseOrigin, ReleaseSelection},
-                files,
-                scope::{Overrides, Scope},
-            },
-        },
+        lint::load::reading::Reading,
         notices::NoNotices,
+        request::{
+            applied::{ReleaseOrigin, ReleaseSelection},
+            files,
+            scope::{Overrides, Scope},
+        },
     },
     model::classify::{Kind, classify},
     workspace::project::{

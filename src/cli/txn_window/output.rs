@@ -19,8 +19,9 @@ use crate::{
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         error::Error,
-        lint::{pass::fixed_file::replace, request::files},
+        lint::pass::fixed_file::replace,
         notices::Notices,
+        request::files,
         window::command::{CheckedWindow, LimitEdit, Overview, Plan, Risk, Sizing, WindowCase},
     },
     input::reader,

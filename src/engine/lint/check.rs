@@ -10,11 +10,6 @@ use super::{
         fixed_file::{FixOptions, replace},
         run::{Pass, Run},
     },
-    request::{
-        brokers::Brokers,
-        file_request::FileRequest,
-        scope::{Overrides, Scope},
-    },
     rules::context::Context,
 };
 use crate::{
@@ -25,9 +20,15 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::request::{applied::ReleaseOrigin, options::RunOptions},
         notices::{Detail, NoNotices, Notices},
         parallel,
+        request::{
+            applied::ReleaseOrigin,
+            brokers::Brokers,
+            file_request::FileRequest,
+            options::RunOptions,
+            scope::{Overrides, Scope},
+        },
     },
 };
 

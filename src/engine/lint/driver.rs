@@ -22,12 +22,6 @@ use super::{
         details::RunDetails,
         run::{Pass, Run},
     },
-    request::{
-        applied::ReleaseProblem,
-        file_request::FileRequest,
-        rendering::built_dependencies::reveal_downloads,
-        work_tree::{WorkTreeOptions, reject_unadded_policy},
-    },
     rules::context::Context,
 };
 use crate::{
@@ -43,8 +37,14 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::request::options::RunOptions,
         notices::{NoNotices, Notices},
+        request::{
+            applied::ReleaseProblem,
+            file_request::FileRequest,
+            options::RunOptions,
+            rendering::built_dependencies::reveal_downloads,
+            work_tree::{WorkTreeOptions, reject_unadded_policy},
+        },
     },
     input::client::EvidenceLevel,
     kafka::Role,

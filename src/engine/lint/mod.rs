@@ -22,7 +22,6 @@ pub(crate) mod edit;
 pub(crate) mod load;
 pub(crate) mod pass;
 pub(crate) mod queries;
-pub(crate) mod request;
 pub(crate) mod rules;
 #[cfg(feature = "lsp")]
 pub(crate) mod single_file;
@@ -32,6 +31,15 @@ mod tests;
 
 pub use crate::engine::error::{Error, describe_io_error, did_you_mean};
 pub use crate::engine::notices::{NoNotices, Notices, Progress};
+pub use crate::engine::request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection};
+pub use crate::engine::request::brokers::Brokers;
+pub use crate::engine::request::documents::DocumentCache;
+pub use crate::engine::request::files;
+pub use crate::engine::request::lookup::Lookup;
+pub use crate::engine::request::patches::{Differences, PatchDifference, Patches};
+pub use crate::engine::request::release_spec::ReleaseSpec;
+pub use crate::engine::request::scope::{Overrides, Scope};
+pub use crate::engine::request::task::Task;
 pub use check::{Check, lint, lint_all};
 #[cfg(feature = "system")]
 pub use compare::base_releases::BaseReleases;
@@ -41,13 +49,4 @@ pub use load::reading::Reading;
 pub use load::release_notices::note_releases;
 pub use pass::fixed_file::{FixOptions, FixedFile, replace};
 pub use pass::run::Run;
-pub use request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection};
-pub use request::brokers::Brokers;
-pub use request::documents::DocumentCache;
-pub use request::files;
-pub use request::lookup::Lookup;
-pub use request::patches::{Differences, PatchDifference, Patches};
-pub use request::release_spec::ReleaseSpec;
-pub use request::scope::{Overrides, Scope};
-pub use request::task::Task;
 pub use rules::context::Context;

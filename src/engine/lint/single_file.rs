@@ -5,25 +5,21 @@ use std::{
     sync::Arc,
 };
 
-use super::{
-    check::Check,
-    compare::baseline::Baselines,
-    load::reading::load_requested,
-    request::{
-        applied::FileSettings,
-        file_request::FileRequest,
-        files,
-        lookup::Lookup,
-        scope::{Overrides, Scope},
-        task::Task,
-    },
-};
+use super::{check::Check, compare::baseline::Baselines, load::reading::load_requested};
 use crate::{
     analysis::report::Report,
     base::vfs::FileSystem,
     engine::{
         error::Error,
         notices::{NoNotices, Notices},
+        request::{
+            applied::FileSettings,
+            file_request::FileRequest,
+            files,
+            lookup::Lookup,
+            scope::{Overrides, Scope},
+            task::Task,
+        },
     },
     input::{assembly::EditorTexts, client::ParsedFile, reader::is_candidate},
 };

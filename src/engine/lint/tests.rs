@@ -5,17 +5,16 @@ use std::{fs, path::Path, sync::Arc};
 
 use serde::Deserialize;
 
-use super::{
-    check::Check,
-    load::inventory::Inventory,
-    request::{file_request::FileRequest, scope::Scope},
-};
+use super::{check::Check, load::inventory::Inventory};
 use crate::{
     base::{
         sample::{assert_recorded, is_sampled},
         vfs::Disk,
     },
-    engine::notices::NoNotices,
+    engine::{
+        notices::NoNotices,
+        request::{file_request::FileRequest, scope::Scope},
+    },
     input::{
         evidence::{Outline, find_assignments, for_each_name, without_comments},
         ownership::OwnedLine,

@@ -10,14 +10,14 @@ use crate::{
         error::Error,
         lint::{
             load::{reading::Reading, release_notices::note_releases},
-            request::{
-                brokers::Brokers,
-                scope::{Overrides, Scope},
-                task::Task,
-            },
             rules::context::Context,
         },
         notices::{NoNotices, Notices},
+        request::{
+            brokers::Brokers,
+            scope::{Overrides, Scope},
+            task::Task,
+        },
     },
     kafka::Role,
     model::resolve::{ClientConfig, Closeness, ResolvedClient},

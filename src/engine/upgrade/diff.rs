@@ -12,14 +12,11 @@ use crate::{
     base::version::{Version, VersionSet},
     engine::{
         error::Error,
-        lint::{
-            load::reading::Reading,
-            request::{
-                applied::ReleaseOrigin, brokers::Brokers, release_spec::ReleaseSpec, scope::Scope, task::Task,
-            },
-            rules::context::Context,
-        },
+        lint::{load::reading::Reading, rules::context::Context},
         notices::Notices,
+        request::{
+            applied::ReleaseOrigin, brokers::Brokers, release_spec::ReleaseSpec, scope::Scope, task::Task,
+        },
     },
     input::client::{Client, Host, ParsedFile},
     kafka::key,

@@ -1,17 +1,17 @@
 //! Determines the current and the target release of each file.
 
 #[cfg(feature = "system")]
-use crate::engine::lint::{compare::base_releases::BaseReleases, request::scope::Scope};
+use crate::engine::{lint::compare::base_releases::BaseReleases, request::scope::Scope};
 use crate::{
     base::version::{Family, Version},
     engine::{
         error::Error,
-        lint::request::{
+        notices::Notices,
+        request::{
             applied::{ReleaseOrigin, ReleaseSelection},
             release_spec::ReleaseSpec,
             task::Task,
         },
-        notices::Notices,
     },
     input::client::ParsedFile,
 };

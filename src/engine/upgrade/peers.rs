@@ -14,11 +14,9 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            load::reading::load_clients,
-            request::{files, lookup::Lookup},
-        },
+        lint::load::reading::load_clients,
         notices::NoNotices,
+        request::{files, lookup::Lookup},
     },
     input::client::{Client, ClientEntry, LayerSetting, LayeredClient, ParsedFile},
     model::{

@@ -6,10 +6,8 @@ use crate::{
     base::{rule_id, source::Source},
     engine::{
         error::Error,
-        lint::{
-            check::check_with_overlay,
-            request::scope::{Overrides, Scope},
-        },
+        lint::check::check_with_overlay,
+        request::scope::{Overrides, Scope},
     },
 };
 

@@ -30,10 +30,10 @@ use crate::{
         lint::{
             load::reading::Reading,
             pass::fixed_file::replace,
-            request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
             rules::context::{ClientFindings, Context},
         },
         notices::Notices,
+        request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
     },
     input::client::{Client, Host, ParsedFile},
     model::{

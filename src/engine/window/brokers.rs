@@ -4,7 +4,7 @@ use super::{error::SizingError, participant::Participant, pipeline::LocatedPipel
 use crate::{
     analysis::rule::{BrokerFacts, Fact},
     base::version::{Version, release},
-    engine::lint::request::brokers::Brokers,
+    engine::request::brokers::Brokers,
     kafka::{BrokerSetting, Default, Role},
     model::effective::is_placeholder,
     txn_window::{

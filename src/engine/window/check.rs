@@ -32,17 +32,17 @@ use crate::{
         error::Error,
         lint::{
             load::inventory::Inventory,
-            request::{
-                file_request::FileRequest,
-                files::{Input, named_input},
-                options::Purpose,
-            },
             rules::{
                 context::Context,
                 deployed::{DeployedClient, DeployedClients},
             },
         },
         notices::NoNotices,
+        request::{
+            file_request::FileRequest,
+            files::{Input, named_input},
+            options::Purpose,
+        },
     },
     input::{
         client::Client,

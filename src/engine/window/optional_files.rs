@@ -5,7 +5,7 @@
 use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
     base::source::{Source, normalize_path},
-    engine::lint::request::ignore_rules::is_ignored_by_git,
+    engine::request::ignore_rules::is_ignored_by_git,
     input::{client::ClientEntry, layout::is_properties},
     kafka::key,
     txn_window::{inputs::InputName, note::Note},

@@ -12,10 +12,10 @@ use crate::{
     engine::{
         lint::{
             load::{loaded::has_plain_files, reading::load_clients},
-            request::{applied::FileSettings, files::Input, lookup::Lookup, task::Task},
             rules::deployed::Configuration,
         },
         notices::Notices,
+        request::{applied::FileSettings, files::Input, lookup::Lookup, task::Task},
     },
     input::{
         client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},

@@ -9,10 +9,9 @@ use std::{
 use super::pipeline::LocatedPipeline;
 use crate::{
     base::{sort::sorted_unique, source::slash_path},
-    engine::lint::{
-        load::moved_files::MissingFile,
+    engine::{
+        lint::{load::moved_files::MissingFile, rules::only_broker::defines_brokers},
         request::{file_request::FileRequest, lookup::Lookup, pipelines::file_outside_checkout},
-        rules::only_broker::defines_brokers,
     },
 };
 

@@ -13,7 +13,7 @@ use crate::{
     base::source::Source,
     engine::{
         error::Error,
-        lint::request::{
+        request::{
             files::{self, Input, InputSource},
             logs,
             lookup::Lookup,

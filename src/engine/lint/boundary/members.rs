@@ -14,10 +14,10 @@ use crate::{
     engine::{
         lint::{
             load::{inventory::Inventory, loaded::LoadedFile, pipeline_members::ClientIndex, redundant_rows},
-            request::pipelines::ResolvedPipeline,
             rules::{context::Context, gate::list_every_client},
         },
         parallel,
+        request::pipelines::ResolvedPipeline,
     },
     input::client::EvidenceLevel,
     kafka::Role,

@@ -14,16 +14,18 @@ use crate::{
         finding::{ClientId, Finding},
         rows::{ListedClient, ListedGuarantee},
     },
-    engine::lint::{
-        load::{
-            inventory::Inventory,
-            loaded::{Interest, LoadedFile},
+    engine::{
+        lint::{
+            load::{
+                inventory::Inventory,
+                loaded::{Interest, LoadedFile},
+            },
+            rules::{assumptions::Assumptions, context::Context},
         },
         request::{
             lookup::Lookup,
             pipelines::{PipelineDeclaration, ResolvedPipeline},
         },
-        rules::{assumptions::Assumptions, context::Context},
     },
     kafka::{DeliveryGuarantee::ReadCommitted, Role},
 };

@@ -9,8 +9,8 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         text::and_more,
     },
-    engine::lint::{
-        load::loaded::Interest,
+    engine::{
+        lint::load::loaded::Interest,
         request::{lookup::Lookup, pipelines::ResolvedPipeline},
     },
     kafka::{

@@ -16,17 +16,17 @@ use crate::{
         error::Error,
         lint::{
             pass::run::{Pass, Run},
-            request::{
-                brokers::Brokers,
-                file_request::FileRequest,
-                files::{Input, InputSource},
-                lookup::Lookup,
-                rendering::built_dependencies::reveal_downloads,
-                scope::Scope,
-            },
             rules::context::Context,
         },
         notices::{NoNotices, Notices},
+        request::{
+            brokers::Brokers,
+            file_request::FileRequest,
+            files::{Input, InputSource},
+            lookup::Lookup,
+            rendering::built_dependencies::reveal_downloads,
+            scope::Scope,
+        },
     },
     input::{layout::is_copy, reader::is_candidate},
     workspace::{

@@ -10,7 +10,8 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::request::{
+        notices::NoNotices,
+        request::{
             applied::{ReleaseOrigin, ReleaseSelection},
             files::Input,
             lookup::Lookup,
@@ -19,7 +20,6 @@ use crate::{
             scope::{Overrides, Scope},
             task::Task,
         },
-        notices::NoNotices,
     },
     input::{
         client::{Client, ParsedFile},

@@ -20,18 +20,16 @@ use crate::{
     },
     base::source::{file_name, normalize_path},
     engine::{
-        lint::{
-            pass::run::{Pass, Run},
-            request::{
-                file_request::FileRequest,
-                rendering::{
-                    built_dependencies::{is_built, is_lock},
-                    renders::{Render, RenderedFile},
-                },
-                task::Task,
-            },
-        },
+        lint::pass::run::{Pass, Run},
         notices::Notices,
+        request::{
+            file_request::FileRequest,
+            rendering::{
+                built_dependencies::{is_built, is_lock},
+                renders::{Render, RenderedFile},
+            },
+            task::Task,
+        },
     },
     input::{
         document::{Gap, GapKind},

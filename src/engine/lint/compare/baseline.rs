@@ -27,11 +27,9 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            pass::run::{Pass, Run},
-            request::{file_request::FileRequest, lookup::Lookup},
-        },
+        lint::pass::run::{Pass, Run},
         notices::Notices,
+        request::{file_request::FileRequest, lookup::Lookup},
     },
     workspace::git::display_path_in,
 };

@@ -21,8 +21,8 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::request::{lookup::Lookup, task::Task},
         notices::Notices,
+        request::{lookup::Lookup, task::Task},
     },
     workspace::{build_files::is_build_file, git::paths_not_checked_out},
 };

@@ -8,12 +8,11 @@ use std::{
 use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
     base::{source::Source, stage::Stage},
-    engine::lint::request::{file_request::FileRequest, files::Input, lookup::Lookup},
-    input::layout::is_module_file,
+    engine::request::{file_request::FileRequest, files::Input, lookup::Lookup},
     input::{
         assembly::ProjectInfo as _,
         evidence::{is_documentation, is_searched},
-        layout::{is_source_code, split_words},
+        layout::{is_module_file, is_source_code, split_words},
         reader,
     },
 };

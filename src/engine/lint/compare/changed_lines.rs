@@ -9,7 +9,7 @@ use crate::{
         source::{FileSpan, Source},
         stage::leaves_development,
     },
-    engine::lint::request::lookup::Lookup,
+    engine::request::lookup::Lookup,
     workspace::git::display_path_in,
 };
 

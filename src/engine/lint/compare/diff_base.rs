@@ -36,10 +36,10 @@ use crate::{
         error::Error,
         lint::{
             pass::run::{Pass, Run},
-            request::{file_request::FileRequest, scope::Scope},
             rules::context::Context,
         },
         notices::Notices,
+        request::{file_request::FileRequest, scope::Scope},
         window::WindowFits,
     },
 };

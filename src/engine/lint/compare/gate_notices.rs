@@ -19,8 +19,8 @@ use crate::{
         source::normalize_path,
         text::pluralize,
     },
-    engine::lint::{
-        pass::run::{Pass, Run},
+    engine::{
+        lint::pass::run::{Pass, Run},
         request::{applied::FileSettings, file_request::FileRequest},
     },
     input::document::ServiceName,

@@ -30,8 +30,8 @@ use crate::{
         source::{FileSpan, Source, Span},
         version::VersionSet,
     },
-    engine::lint::{
-        pass::{finding_settings::FindingSettings, run::Pass},
+    engine::{
+        lint::pass::{finding_settings::FindingSettings, run::Pass},
         request::task::Task,
     },
     input::{

@@ -21,7 +21,7 @@ use crate::{
         rule_id,
         source::{FileSpan, Source, normalize_path},
     },
-    engine::lint::request::lookup::Lookup,
+    engine::request::lookup::Lookup,
     input::client::EvidenceLevel,
     kafka::Role,
     workspace::{git::display_path_in, project::ReleaseOverride},

@@ -23,8 +23,8 @@ use crate::{
         suppress::{Suppressed, SuppressedBy},
     },
     base::{sort::sorted_unique, source::normalize_path, text::yes_no_unknown},
-    engine::lint::{
-        pass::run::Pass,
+    engine::{
+        lint::pass::run::Pass,
         request::{file_request::FileRequest, lookup::Lookup},
     },
     input::document::GapKind,

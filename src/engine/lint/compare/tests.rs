@@ -12,11 +12,9 @@ use crate::{
         vfs::Disk,
     },
     engine::{
-        lint::{
-            check::Check,
-            request::{file_request::FileRequest, options::RunOptions, scope::Scope},
-        },
+        lint::check::Check,
         notices::NoNotices,
+        request::{file_request::FileRequest, options::RunOptions, scope::Scope},
     },
 };
 

@@ -23,10 +23,10 @@ use crate::{
         error::Error,
         lint::{
             pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
-            request::{file_request::FileRequest, files::Input},
             rules::context::Context,
         },
         notices::{NoNotices, Notices},
+        request::{file_request::FileRequest, files::Input},
     },
     input::reader,
 };

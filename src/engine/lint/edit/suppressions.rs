@@ -13,14 +13,12 @@ use crate::{
     base::{source::Source, text::pluralize},
     engine::{
         error::Error,
-        lint::{
-            pass::{
-                fixed_file::replace,
-                run::{Pass, Run},
-            },
-            request::{file_request::FileRequest, files::InputSource},
+        lint::pass::{
+            fixed_file::replace,
+            run::{Pass, Run},
         },
         notices::Notices,
+        request::{file_request::FileRequest, files::InputSource},
     },
     input::{client::ParsedFile, reader},
     workspace::project::ProjectError,

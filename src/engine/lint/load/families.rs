@@ -5,7 +5,7 @@
 
 use crate::{
     base::version::Family,
-    engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, task::Task},
+    engine::request::{applied::ReleaseOrigin, lookup::Lookup, task::Task},
     input::{
         assembly::Files,
         client::{Client, ClientLibrary, Inference, LayeredClient, ParsedFile, ReleaseSource, attach},

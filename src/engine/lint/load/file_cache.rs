@@ -3,7 +3,7 @@
 use std::{path::Path, sync::Arc};
 
 use crate::{
-    engine::lint::request::{file_request::FileRequest, logs, lookup::Lookup},
+    engine::request::{file_request::FileRequest, logs, lookup::Lookup},
     input::assembly::Files,
 };
 

@@ -6,10 +6,8 @@ use super::{library_of_file::library_of, streams_module::may_configure_streams};
 use crate::{
     engine::{
         error::Error,
-        lint::request::{
-            applied::FileSettings, files::Input, logs, lookup::Lookup, release_clues::ReleaseClues,
-        },
         notices::Notices,
+        request::{applied::FileSettings, files::Input, logs, lookup::Lookup, release_clues::ReleaseClues},
     },
     input::{
         assembly::Files,

@@ -27,15 +27,15 @@ use crate::{
     base::{sort::sorted_unique, source::Source},
     engine::{
         error::Error,
-        lint::request::{
+        notices::Notices,
+        parallel,
+        request::{
             file_request::FileRequest,
             files::{self, Input, InputSource},
             logs,
             rendering::{inputs, renders::Renders},
             task::Task,
         },
-        notices::Notices,
-        parallel,
     },
     input::{
         assembly::{AssembledFile, Files, ProjectInfo as _},

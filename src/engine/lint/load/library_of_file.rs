@@ -5,7 +5,7 @@ use std::path::Path;
 use super::loaded::LoadedFile;
 use crate::{
     base::version::Family,
-    engine::lint::request::{
+    engine::request::{
         applied::{FileLibrary, FileSettings, ReleaseOrigin},
         lookup::Lookup,
     },

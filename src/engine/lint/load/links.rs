@@ -6,7 +6,7 @@ use super::loaded::{Interest, LoadedFile, with_ids};
 use crate::{
     analysis::finding::{ClientId, FileId},
     base::source::{FileSpan, Span},
-    engine::lint::request::{
+    engine::request::{
         applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
         task::Task,
     },

@@ -12,7 +12,7 @@ use crate::{
         rule::{ClassifiedClient, ClientPart, File},
     },
     base::version::Family,
-    engine::lint::request::{applied::ReleaseOrigin, task::Task},
+    engine::request::{applied::ReleaseOrigin, task::Task},
     input::{
         client::{Client, LayeredClient, ParsedFile},
         document::{ClientIdentity, Gap},

@@ -18,7 +18,8 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::request::{
+        notices::NoNotices,
+        request::{
             file_request::FileRequest,
             files,
             lookup::Lookup,
@@ -26,7 +27,6 @@ use crate::{
             scope::Scope,
             task::Task,
         },
-        notices::NoNotices,
     },
     input::{assembly::ProjectInfo as _, client::Client},
     kafka::Role,

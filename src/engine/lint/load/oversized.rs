@@ -10,7 +10,7 @@ use std::{
 
 use crate::{
     base::source::{Source, decode, decode_stream},
-    engine::lint::request::files::{Input, InputSource},
+    engine::request::files::{Input, InputSource},
     input::{
         client::{Client, ClientEntry, ParsedFile},
         document::{Limit, unparsed_document},

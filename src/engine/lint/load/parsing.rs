@@ -13,7 +13,7 @@ use super::{
 use crate::{
     engine::{
         error::Error,
-        lint::request::{
+        request::{
             files::{self, Input},
             pipelines::absolute_path,
         },

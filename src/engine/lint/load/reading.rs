@@ -20,12 +20,12 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::request::{
+        notices::{NoNotices, Notices},
+        parallel,
+        request::{
             documents::DocumentCache, file_request::FileRequest, files::Input, lookup::Lookup,
             options::RunOptions, scope::Scope, task::Task,
         },
-        notices::{NoNotices, Notices},
-        parallel,
     },
     input::client::ParsedFile,
     model::classify::Kind,

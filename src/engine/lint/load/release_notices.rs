@@ -9,8 +9,8 @@ use crate::{
         version::VersionSet,
     },
     engine::{
-        lint::request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
         notices::{Detail, Notices},
+        request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
     },
     input::{
         client::{Client, ParsedFile},

@@ -7,13 +7,13 @@ use crate::{
     base::{sort::sorted_unique, version::Family},
     engine::{
         error::Error,
-        lint::request::{
+        notices::Notices,
+        request::{
             applied::{FileSettings, ReleaseOrigin},
             lookup::Lookup,
             release_clues::ReleaseClues,
             task::Task,
         },
-        notices::Notices,
     },
     input::{
         assembly::Files,

@@ -13,7 +13,7 @@ use std::{
 use super::{loaded::LoadedFile, unread::gaps_hiding_clients};
 use crate::{
     base::source::{Span, slash_path},
-    engine::{lint::request::rendering::renders::Renders, parallel},
+    engine::{parallel, request::rendering::renders::Renders},
     input::{
         application::{application_name, config_repository_of},
         assembly::Files,

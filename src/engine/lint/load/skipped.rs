@@ -8,8 +8,8 @@ use crate::{
     base::{sort::sorted_unique, text::pluralize, version::VersionSet},
     engine::{
         error::Error,
-        lint::request::{applied::ReleaseOrigin, task::Task},
         notices::{Detail, Notices},
+        request::{applied::ReleaseOrigin, task::Task},
     },
     input::{
         client::{Client, ParsedFile},

@@ -4,8 +4,9 @@ use super::run::Run;
 use crate::{
     analysis::finding::{Clause, Finding},
     base::{rule_id, sort::sorted_unique, text::pluralize},
-    engine::lint::{
-        load::assumed::AssumedBlocks, request::lookup::Lookup, rules::undeclared_layers::advise_blocks,
+    engine::{
+        lint::{load::assumed::AssumedBlocks, rules::undeclared_layers::advise_blocks},
+        request::lookup::Lookup,
     },
 };
 

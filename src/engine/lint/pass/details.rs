@@ -1,7 +1,7 @@
 //! The facts of a run that the command prints besides the findings.
 
 #[cfg(feature = "system")]
-use crate::engine::lint::request::applied::ReleaseProblem;
+use crate::engine::request::applied::ReleaseProblem;
 use crate::{
     analysis::{
         report::{BaselineStep, NotChecked, Review},

@@ -22,10 +22,10 @@ use crate::{
                 loaded::{Interest, LoadedFile},
                 services,
             },
-            request::lookup::Lookup,
             rules::context::{self, Context},
         },
         notices::Detail,
+        request::lookup::Lookup,
     },
     input::{
         client::{Client, EvidenceLevel, ParsedFile},

@@ -7,7 +7,7 @@ use crate::{
         finding::{Finding, Severity},
         rule::Rule,
     },
-    engine::lint::request::{applied::FileSettings, task::Task},
+    engine::request::{applied::FileSettings, task::Task},
     input::client::DeclaredClient,
     workspace::project::{Selection, SettingSource},
 };

@@ -28,7 +28,6 @@ use crate::{
                 loaded::{Interest, LoadedFile},
                 rendering::locations,
             },
-            request::{lookup::Lookup, options::Purpose},
             rules::{
                 assumptions::Assumptions,
                 context::Context,
@@ -41,6 +40,7 @@ use crate::{
             },
         },
         parallel,
+        request::{lookup::Lookup, options::Purpose},
         window::{WindowFinding, WindowResults},
     },
     input::client::{EvidenceLevel, Inference},

@@ -9,7 +9,7 @@ use crate::{
     base::source::Source,
     engine::{
         error::Error,
-        lint::request::files::{Input, InputSource},
+        request::files::{Input, InputSource},
     },
     input::client::ParsedFile,
 };

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use super::run::Run;
 use crate::{
     analysis::{finding::Finding, rule::definition::PolicyFlag},
-    engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup},
+    engine::request::{applied::ReleaseOrigin, lookup::Lookup},
 };
 
 /// Adds the note. It takes a search of the whole project, so only the findings that are finally reported get it.

@@ -36,16 +36,6 @@ use crate::{
                 rendering::locations,
                 skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
             },
-            request::{
-                applied::ReleaseOrigin,
-                file_request::FileRequest,
-                files::{Input, InputSource},
-                lookup::Lookup,
-                patches::Differences,
-                pipelines::{PipelineDeclaration, absolute_path},
-                rendering::renders::Renders,
-                task::Task,
-            },
             rules::{
                 context::Context,
                 empty_selections, gate,
@@ -54,6 +44,16 @@ use crate::{
         },
         notices::{Detail, Notices},
         parallel,
+        request::{
+            applied::ReleaseOrigin,
+            file_request::FileRequest,
+            files::{Input, InputSource},
+            lookup::Lookup,
+            patches::Differences,
+            pipelines::{PipelineDeclaration, absolute_path},
+            rendering::renders::Renders,
+            task::Task,
+        },
         window::{SavedWindows, WindowFits, WindowResults},
     },
     input::{

@@ -6,7 +6,8 @@ use crate::{
     analysis::report::NotChecked,
     engine::{
         error::Error,
-        lint::{load::inventory::Inventory, request::lookup::Lookup, rules::gate::has_requirements},
+        lint::{load::inventory::Inventory, rules::gate::has_requirements},
+        request::lookup::Lookup,
     },
     input::{
         document::{Gap, GapKind},

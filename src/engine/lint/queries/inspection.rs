@@ -13,10 +13,10 @@ use crate::{
         error::Error,
         lint::{
             load::{inventory::Inventory, loaded::Interest, redundant_rows},
-            request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
             rules::{context::Context, gate::list_file_clients},
         },
         notices::NoNotices,
+        request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
     },
     input::client::EvidenceLevel,
     model::resolve::ResolvedClient,

@@ -11,13 +11,13 @@ use crate::{
             load::{
                 inventory::Inventory, loaded::with_ids, reading::report_unreadable, skipped::report_limits,
             },
-            request::{
-                brokers::Brokers, file_request::FileRequest, files, lookup::Lookup, options::RunOptions,
-                scope::Scope,
-            },
             rules::{context::Context, deployed::DeployedClients, siblings::load_siblings},
         },
         notices::{NoNotices, Notices},
+        request::{
+            brokers::Brokers, file_request::FileRequest, files, lookup::Lookup, options::RunOptions,
+            scope::Scope,
+        },
         window::{LocatedPipeline, SavedWindows},
     },
     kafka::Role,

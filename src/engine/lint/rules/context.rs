@@ -18,17 +18,15 @@ use crate::{
     base::version::VersionSet,
     engine::{
         error::Error,
-        lint::{
-            load::{moved_files::MissingFile, reading::Reading},
-            request::{
-                applied::{FileLibrary, FileSettings, ReleaseOrigin},
-                brokers::Brokers,
-                files::Input,
-                lookup::Lookup,
-                patches::PatchDifference,
-                pipelines::Pipelines,
-                task::Task,
-            },
+        lint::load::{moved_files::MissingFile, reading::Reading},
+        request::{
+            applied::{FileLibrary, FileSettings, ReleaseOrigin},
+            brokers::Brokers,
+            files::Input,
+            lookup::Lookup,
+            patches::PatchDifference,
+            pipelines::Pipelines,
+            task::Task,
         },
     },
     input::client::{Client, ParsedFile},

@@ -22,8 +22,8 @@ use crate::{
         rule::BrokerFacts,
     },
     base::sort::{group_by_key, sorted_unique, unique_in_order},
-    engine::lint::{
-        load::{
+    engine::{
+        lint::load::{
             identity_alone::identities_alone,
             inventory::Inventory,
             loaded::{Interest, LoadedFile, with_ids},

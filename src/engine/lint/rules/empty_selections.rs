@@ -27,20 +27,17 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            load::{
-                declared::lacks_files,
-                identity_alone::identities_alone,
-                inventory::Inventory,
-                loaded::{Interest, LoadedFile},
-                unread,
-            },
-            request::{
-                applied::FileSettings, file_request::FileRequest, files::named_input, lookup::Lookup,
-                task::Task,
-            },
+        lint::load::{
+            declared::lacks_files,
+            identity_alone::identities_alone,
+            inventory::Inventory,
+            loaded::{Interest, LoadedFile},
+            unread,
         },
         notices::NoNotices,
+        request::{
+            applied::FileSettings, file_request::FileRequest, files::named_input, lookup::Lookup, task::Task,
+        },
     },
     input::{
         client::Client,

@@ -30,24 +30,22 @@ use crate::{
         version::{Family, VersionSet},
     },
     engine::{
-        lint::{
-            load::{
-                identity_alone::identities_alone,
-                inventory::Inventory,
-                loaded::{Interest, LoadedFile},
-                overridden::Overridden,
-                redundant_rows,
-                rendering::locations,
-                unread::{gaps_outside_tests, required_unread_clients},
-            },
-            request::{
-                applied::{ReleaseOrigin, ReleaseSelection, is_complete_for_requirements},
-                lookup::Lookup,
-                options::Purpose,
-                rendering::renders::RenderedFile,
-            },
+        lint::load::{
+            identity_alone::identities_alone,
+            inventory::Inventory,
+            loaded::{Interest, LoadedFile},
+            overridden::Overridden,
+            redundant_rows,
+            rendering::locations,
+            unread::{gaps_outside_tests, required_unread_clients},
         },
         parallel,
+        request::{
+            applied::{ReleaseOrigin, ReleaseSelection, is_complete_for_requirements},
+            lookup::Lookup,
+            options::Purpose,
+            rendering::renders::RenderedFile,
+        },
     },
     input::{
         client::{Client, EvidenceLevel},

@@ -13,16 +13,14 @@ use crate::{
         version::{Family, VersionSet},
     },
     engine::{
-        lint::{
-            load::{inventory::Inventory, loaded::LoadedFile},
-            request::{
-                applied::{FileSettings, ReleaseOrigin},
-                lookup::Lookup,
-                release_clues::ReleaseClues,
-                release_spec::ReleaseSpec,
-            },
-        },
+        lint::load::{inventory::Inventory, loaded::LoadedFile},
         notices::NoNotices,
+        request::{
+            applied::{FileSettings, ReleaseOrigin},
+            lookup::Lookup,
+            release_clues::ReleaseClues,
+            release_spec::ReleaseSpec,
+        },
     },
     input::{
         client::Client,

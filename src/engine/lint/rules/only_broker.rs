@@ -6,8 +6,8 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::{Source, normalize_path},
     engine::{
-        lint::request::{files, lookup::Lookup, scope::Scope},
         parallel,
+        request::{files, lookup::Lookup, scope::Scope},
     },
     input::{
         assembly::ProjectInfo,

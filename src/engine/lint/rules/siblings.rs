@@ -20,14 +20,12 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            load::{
-                inventory::Inventory,
-                loaded::{Interest, LoadedFile},
-            },
-            request::file_request::FileRequest,
+        lint::load::{
+            inventory::Inventory,
+            loaded::{Interest, LoadedFile},
         },
         notices::Notices,
+        request::file_request::FileRequest,
     },
     input::{client::Client, document::ClientKind, reader},
     kafka::{BrokerSetting, Role, java_trim, key},

@@ -6,7 +6,7 @@ use super::options::Sizing;
 use crate::{
     base::vfs::Disk,
     engine::{
-        lint::request::ignore_rules::is_ignored_by_git,
+        request::ignore_rules::is_ignored_by_git,
         window::{Participant, Query, takes_precedence},
     },
     kafka::Role,

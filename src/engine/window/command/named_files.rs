@@ -6,11 +6,9 @@ use super::{cases::WindowCase, options::Sizing};
 use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::{
-        lint::{
-            queries::listing::Listing,
-            request::{files::InputSource, release_spec::ReleaseSpec},
-        },
+        lint::queries::listing::Listing,
         notices::{NoNotices, Notices},
+        request::{files::InputSource, release_spec::ReleaseSpec},
         window::{
             self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse, is_merely_a_layer,
         },

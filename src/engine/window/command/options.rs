@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use crate::{
     base::source::Source,
     engine::{
-        lint::request::{
+        request::{
             lookup::Lookup,
             scope::{Overrides, Scope, chosen_profiles},
         },

@@ -2,7 +2,7 @@
 
 use super::options::Sizing;
 use crate::engine::{
-    lint::request::lookup::Lookup,
+    request::lookup::Lookup,
     window::{LocatedPipeline, SizingError},
 };
 

@@ -10,8 +10,9 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::{
-        lint::{load::release_notices::note_releases, queries::listing::Listing, request::brokers::Brokers},
+        lint::{load::release_notices::note_releases, queries::listing::Listing},
         notices::Notices,
+        request::brokers::Brokers,
         window::{LocatedPipeline, Query, Selected, Selection, SizedClient, Sizer, SizingError, select},
     },
     txn_window::inputs::InputName,

@@ -10,12 +10,9 @@ use super::options::Sizing;
 use crate::{
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
-        lint::{
-            load::reading::load_clients,
-            queries::listing::Listing,
-            request::{files, ignore_rules::is_ignored_by_git},
-        },
+        lint::{load::reading::load_clients, queries::listing::Listing},
         notices::NoNotices,
+        request::{files, ignore_rules::is_ignored_by_git},
         window::{
             LocatedPipeline, Participant, Query, SizingError, covered_clients, has_referrers, stable_id,
         },

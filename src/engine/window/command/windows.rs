@@ -4,11 +4,9 @@ use super::options::Sizing;
 use crate::{
     analysis::rows::ListedClient,
     engine::{
-        lint::{
-            queries::listing::Listing,
-            request::{brokers::Brokers, scope::Scope},
-        },
+        lint::queries::listing::Listing,
         notices::NoNotices,
+        request::{brokers::Brokers, scope::Scope},
         window::{Overview, SizingError},
     },
 };

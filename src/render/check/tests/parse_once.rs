@@ -5,13 +5,9 @@ use std::{collections::BTreeMap, fs, io};
 use crate::{
     analysis::fix::FixLevel,
     engine::{
-        lint::{
-            check::Check,
-            compare::baseline::Baselines,
-            pass::fixed_file::FixOptions,
-            request::{brokers::Brokers, scope::Scope},
-        },
+        lint::{check::Check, compare::baseline::Baselines, pass::fixed_file::FixOptions},
         notices::NoNotices,
+        request::{brokers::Brokers, scope::Scope},
     },
     input::reader,
     render::{TextStyle, check::Format},

@@ -17,9 +17,9 @@ use crate::{
             check::Check,
             compare::baseline::Baselines,
             pass::{fixed_file::FixOptions, run::Run},
-            request::{options::RunOptions, scope::Scope},
         },
         notices::NoNotices,
+        request::{options::RunOptions, scope::Scope},
     },
     render::{
         TextStyle,

@@ -7,7 +7,7 @@ use aho_corasick::AhoCorasick;
 use super::text_search::matching_files;
 use crate::{
     base::source::file_name,
-    engine::lint::request::file_request::FileRequest,
+    engine::request::file_request::FileRequest,
     input::{
         assembly::Files,
         layout::{is_source_code, is_source_tree, source_root},

@@ -31,9 +31,9 @@ use crate::{
         lint::{
             load::file_cache::file_cache,
             pass::run::{Pass, Run},
-            request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
         },
         notices::{Notices, Progress},
+        request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
     },
     input::client::EvidenceLevel,
 };

@@ -3,8 +3,8 @@
 use crate::{
     base::source::decode,
     engine::{
-        lint::request::{files::Input, lookup::Lookup},
         parallel,
+        request::{files::Input, lookup::Lookup},
     },
 };
 

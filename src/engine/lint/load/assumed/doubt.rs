@@ -8,7 +8,7 @@ use std::{
 use super::plain_file::PlainFile;
 use crate::{
     base::{sort::group_by_key, source::file_name},
-    engine::lint::request::lookup::Lookup,
+    engine::request::lookup::Lookup,
     input::{
         assembly::Files,
         declared::DerivedBlock,

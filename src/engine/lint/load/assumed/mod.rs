@@ -25,7 +25,7 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         source::file_name,
     },
-    engine::lint::request::lookup::Lookup,
+    engine::request::lookup::Lookup,
     input::{
         assembly::{Files, ProjectInfo as _},
         declared::{DeclaredBlock, DerivedBlock, Layout, derive_blocks},

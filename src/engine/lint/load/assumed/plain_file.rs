@@ -3,7 +3,7 @@
 use std::{path::Path, sync::Arc};
 
 use crate::{
-    engine::lint::request::lookup::Lookup,
+    engine::request::lookup::Lookup,
     input::{
         assembly::Files,
         client::split_own_name,

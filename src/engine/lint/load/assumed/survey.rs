@@ -15,14 +15,12 @@ use crate::{
         vfs::FileKind,
     },
     engine::{
-        lint::{
-            load::{
-                assemble::{assemble, assembly_units_for},
-                file_cache::cache_for,
-            },
-            request::lookup::Lookup,
+        lint::load::{
+            assemble::{assemble, assembly_units_for},
+            file_cache::cache_for,
         },
         parallel,
+        request::lookup::Lookup,
     },
     input::{
         assembly::{AssembledFile, Files},

@@ -10,7 +10,7 @@ use crate::{
         sort::sorted_unique,
         source::{Source, file_name},
     },
-    engine::{lint::request::file_request::FileRequest, parallel},
+    engine::{parallel, request::file_request::FileRequest},
     input::{
         assembly::Files,
         evidence::{Evidence, Subject, Support},

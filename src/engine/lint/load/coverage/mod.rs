@@ -24,7 +24,7 @@ use super::{
 use crate::{
     analysis::finding::FileId,
     base::source::Span,
-    engine::{lint::request::file_request::FileRequest, parallel},
+    engine::{parallel, request::file_request::FileRequest},
     input::{
         application::{FileUse, Loading, is_framework_key},
         assembly::Files,

@@ -10,10 +10,8 @@ use super::warnings::reject_unlisted_environments;
 use crate::{
     engine::{
         error::Error,
-        lint::{
-            load::{assemble::Assemblies, assumed::AssumedBlocks, file_cache::cache_for},
-            request::lookup::Lookup,
-        },
+        lint::load::{assemble::Assemblies, assumed::AssumedBlocks, file_cache::cache_for},
+        request::lookup::Lookup,
     },
     input::{
         assembly::Files,

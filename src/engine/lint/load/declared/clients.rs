@@ -14,15 +14,13 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            load::{families::assign_families, library_of_file::library_of},
-            request::{
-                files::{named_input, read_error},
-                lookup::Lookup,
-                task::Task,
-            },
-        },
+        lint::load::{families::assign_families, library_of_file::library_of},
         notices::NoNotices,
+        request::{
+            files::{named_input, read_error},
+            lookup::Lookup,
+            task::Task,
+        },
     },
     input::{
         assembly::{Assembly, Files},

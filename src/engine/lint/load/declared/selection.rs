@@ -15,12 +15,10 @@ use super::{
 use crate::{
     engine::{
         error::Error,
-        lint::{
-            load::{assemble::Assemblies, assumed::AssumedBlocks},
-            request::lookup::Lookup,
-        },
+        lint::load::{assemble::Assemblies, assumed::AssumedBlocks},
         notices::Notices,
         parallel,
+        request::lookup::Lookup,
     },
     input::{
         assembly::{AssembledFile, Assembly, Files, merge_into},

@@ -3,15 +3,12 @@
 use std::sync::Arc;
 
 use crate::{
-    engine::lint::request::files::named_input,
-    engine::lint::request::lookup::Lookup,
-    input::declared::DeclaredBlock,
+    engine::request::{files::named_input, lookup::Lookup},
     input::{
         assembly::Files,
-        declared::{DeclaredClients, DeclaredFiles, LoadOrder, has_key, is_kafka_key},
+        declared::{DeclaredBlock, DeclaredClients, DeclaredFiles, LoadOrder, has_key, is_kafka_key},
     },
-    workspace::project::FILE_NAME,
-    workspace::project::ProjectError,
+    workspace::project::{FILE_NAME, ProjectError},
 };
 
 pub(super) fn find_warnings(

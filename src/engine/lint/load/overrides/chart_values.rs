@@ -4,7 +4,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use crate::{
     base::source::Source,
-    engine::lint::request::rendering::renders::{Render, Renders},
+    engine::request::rendering::renders::{Render, Renders},
     input::{
         assembly::Files,
         evidence::{Assignment, Weakening, find_assignments, literal, without_comments},

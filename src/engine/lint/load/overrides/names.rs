@@ -16,8 +16,8 @@ use super::{
 use crate::{
     analysis::finding::ClientId,
     base::source::{FileSpan, Source, Span, file_name},
-    engine::lint::{
-        load::loaded::{LoadedFile, layered_clients},
+    engine::{
+        lint::load::loaded::{LoadedFile, layered_clients},
         request::rendering::renders::Renders,
     },
     input::{

@@ -8,8 +8,8 @@ use std::{
 
 use crate::{
     analysis::finding::ClientId,
-    engine::lint::{
-        load::loaded::LoadedFile,
+    engine::{
+        lint::load::loaded::LoadedFile,
         request::rendering::renders::{RenderedFile, Renders},
     },
     input::{

@@ -13,8 +13,8 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         source::{FileSpan, Span, escaped},
     },
-    engine::lint::{
-        load::{
+    engine::{
+        lint::load::{
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
             skipped::file_gaps,

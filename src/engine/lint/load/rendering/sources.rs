@@ -12,19 +12,17 @@ use crate::{
     base::source::Source,
     engine::{
         error::Error,
-        lint::{
-            load::loaded::{Interest, LoadedFile},
-            request::{
-                file_request::FileRequest,
-                files::{Input, InputSource},
-                rendering::{
-                    inputs::{is_hidden_from_readers, unnamed_input},
-                    renders::Renders,
-                },
-                task::Task,
-            },
-        },
+        lint::load::loaded::{Interest, LoadedFile},
         notices::NoNotices,
+        request::{
+            file_request::FileRequest,
+            files::{Input, InputSource},
+            rendering::{
+                inputs::{is_hidden_from_readers, unnamed_input},
+                renders::Renders,
+            },
+            task::Task,
+        },
     },
     input::{
         assembly::Files,

@@ -18,8 +18,8 @@ use super::{
 use crate::{
     analysis::finding::ClientId,
     base::source::{FileSpan, Span, file_name},
-    engine::lint::{
-        load::{
+    engine::{
+        lint::load::{
             loaded::{LoadedFile, layered_clients},
             overrides::{Change, Overrides, is_timeout},
         },

@@ -20,12 +20,12 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::request::{
+        notices::{Detail, Notices},
+        parallel,
+        request::{
             file_request::FileRequest,
             files::{Input, InputSource},
         },
-        notices::{Detail, Notices},
-        parallel,
     },
     input::{
         assembly::Files,
