@@ -11,7 +11,7 @@ use super::{
 use crate::{
     base::version::VersionSet,
     engine::{
-        lint::load::{reading::Reading, release_notices::note_releases},
+        load::{reading::Reading, release_notices::note_releases},
         notices::Notices,
         request::{
             applied::FileSettings,

@@ -16,7 +16,7 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::load::reading::load_clients,
+        load::reading::load_clients,
         notices::NoNotices,
         request::{
             applied::{FileSettings, ReleaseOrigin, ReleaseSelection},

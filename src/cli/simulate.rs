@@ -13,7 +13,7 @@ use super::{
 };
 use crate::{
     engine::{
-        lint::load::reading::Reading,
+        load::reading::Reading,
         notices::Notices,
         simulate::{Fault, Simulation},
     },

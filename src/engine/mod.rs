@@ -2,6 +2,7 @@
 
 pub(crate) mod error;
 pub mod lint;
+pub(crate) mod load;
 pub(crate) mod notices;
 mod parallel;
 pub(crate) mod request;

@@ -10,7 +10,7 @@ use crate::{
     },
     cli::{CliError, Terminal},
     engine::{
-        lint::load::reading::Reading,
+        load::reading::Reading,
         notices::NoNotices,
         request::{
             applied::{ReleaseOrigin, ReleaseSelection},

@@ -5,7 +5,6 @@ use std::{io, sync::Arc};
 
 use super::{
     edit::{applied_fixes::report_applied_fixes, fixes},
-    load::{moved_files::verify_pipeline_files, release_notices::report_releases},
     pass::{
         fixed_file::{FixOptions, replace},
         run::{Pass, Run},
@@ -20,6 +19,7 @@ use crate::{
     },
     engine::{
         error::Error,
+        load::{moved_files::verify_pipeline_files, release_notices::report_releases},
         notices::{Detail, NoNotices, Notices},
         parallel,
         request::{

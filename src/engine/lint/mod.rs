@@ -19,7 +19,6 @@ pub(crate) mod compare;
 #[cfg(feature = "system")]
 mod driver;
 pub(crate) mod edit;
-pub(crate) mod load;
 pub(crate) mod pass;
 pub(crate) mod queries;
 pub(crate) mod rules;
@@ -30,6 +29,8 @@ pub(crate) mod single_file;
 mod tests;
 
 pub use crate::engine::error::{Error, describe_io_error, did_you_mean};
+pub use crate::engine::load::reading::Reading;
+pub use crate::engine::load::release_notices::note_releases;
 pub use crate::engine::notices::{NoNotices, Notices, Progress};
 pub use crate::engine::request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection};
 pub use crate::engine::request::brokers::Brokers;
@@ -45,8 +46,6 @@ pub use check::{Check, lint, lint_all};
 pub use compare::base_releases::BaseReleases;
 #[cfg(feature = "system")]
 pub use compare::baseline::Baselines;
-pub use load::reading::Reading;
-pub use load::release_notices::note_releases;
 pub use pass::fixed_file::{FixOptions, FixedFile, replace};
 pub use pass::run::Run;
 pub use rules::context::Context;

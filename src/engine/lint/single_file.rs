@@ -5,12 +5,13 @@ use std::{
     sync::Arc,
 };
 
-use super::{check::Check, compare::baseline::Baselines, load::reading::load_requested};
+use super::{check::Check, compare::baseline::Baselines};
 use crate::{
     analysis::report::Report,
     base::vfs::FileSystem,
     engine::{
         error::Error,
+        load::reading::load_requested,
         notices::{NoNotices, Notices},
         request::{
             applied::FileSettings,

@@ -5,13 +5,14 @@ use std::{fs, path::Path, sync::Arc};
 
 use serde::Deserialize;
 
-use super::{check::Check, load::inventory::Inventory};
+use super::check::Check;
 use crate::{
     base::{
         sample::{assert_recorded, is_sampled},
         vfs::Disk,
     },
     engine::{
+        load::inventory::Inventory,
         notices::NoNotices,
         request::{file_request::FileRequest, scope::Scope},
     },

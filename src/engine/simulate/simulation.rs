@@ -8,10 +8,8 @@ use crate::{
     base::source::Source,
     engine::{
         error::Error,
-        lint::{
-            load::{reading::Reading, release_notices::note_releases},
-            rules::context::Context,
-        },
+        lint::rules::context::Context,
+        load::{reading::Reading, release_notices::note_releases},
         notices::{NoNotices, Notices},
         request::{
             brokers::Brokers,

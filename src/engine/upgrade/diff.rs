@@ -12,7 +12,8 @@ use crate::{
     base::version::{Version, VersionSet},
     engine::{
         error::Error,
-        lint::{load::reading::Reading, rules::context::Context},
+        lint::rules::context::Context,
+        load::reading::Reading,
         notices::Notices,
         request::{
             applied::ReleaseOrigin, brokers::Brokers, release_spec::ReleaseSpec, scope::Scope, task::Task,

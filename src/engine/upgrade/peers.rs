@@ -14,7 +14,7 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::load::reading::load_clients,
+        load::reading::load_clients,
         notices::NoNotices,
         request::{files, lookup::Lookup},
     },

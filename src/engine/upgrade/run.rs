@@ -28,10 +28,10 @@ use crate::{
     engine::{
         error::Error,
         lint::{
-            load::reading::Reading,
             pass::fixed_file::replace,
             rules::context::{ClientFindings, Context},
         },
+        load::reading::Reading,
         notices::Notices,
         request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
     },

@@ -13,9 +13,9 @@ use crate::{
         rule::{DowngradeReason, Options, check_client, rule},
     },
     base::rule_id,
-    engine::lint::{
+    engine::{
+        lint::rules::{context::Context, deployed::DeployedClients, only_broker::sets_transaction_limit},
         load::{inventory::Inventory, loaded::LoadedFile},
-        rules::{context::Context, deployed::DeployedClients, only_broker::sets_transaction_limit},
     },
     input::client::{Client, ExactlyOnceSink},
     txn_window::{

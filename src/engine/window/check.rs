@@ -30,13 +30,11 @@ use crate::{
     base::text::join_and,
     engine::{
         error::Error,
-        lint::{
-            load::inventory::Inventory,
-            rules::{
-                context::Context,
-                deployed::{DeployedClient, DeployedClients},
-            },
+        lint::rules::{
+            context::Context,
+            deployed::{DeployedClient, DeployedClients},
         },
+        load::inventory::Inventory,
         notices::NoNotices,
         request::{
             file_request::FileRequest,

@@ -10,10 +10,8 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::{
-        lint::{
-            load::{loaded::has_plain_files, reading::load_clients},
-            rules::deployed::Configuration,
-        },
+        lint::rules::deployed::Configuration,
+        load::{loaded::has_plain_files, reading::load_clients},
         notices::Notices,
         request::{applied::FileSettings, files::Input, lookup::Lookup, task::Task},
     },

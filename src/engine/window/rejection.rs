@@ -31,7 +31,7 @@ use crate::{
         text::join_and,
         version::VersionSet,
     },
-    engine::lint::load::inventory::Inventory,
+    engine::load::inventory::Inventory,
     input::client::{ClientEntry, ExactlyOnceSink},
     kafka::{DeliveryGuarantee, Role, key},
     txn_window::{advice::Solution, answer::Answer, pause::PauseLimit},

@@ -13,7 +13,7 @@ use crate::{
         fix::{SideEffect, apply_edits, verify},
     },
     base::source::Source,
-    engine::{lint::load::reading::load_with_other_branches, request::files::Input},
+    engine::{load::reading::load_with_other_branches, request::files::Input},
     input::{document::Change, reader},
     model::classify::classify,
 };

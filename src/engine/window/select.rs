@@ -20,10 +20,8 @@ use crate::{
     base::{sort::sorted_unique, text::join_and},
     engine::{
         error::Error,
-        lint::{
-            load::moved_files::MissingFile,
-            rules::deployed::{DeployedClient, DeployedClients},
-        },
+        lint::rules::deployed::{DeployedClient, DeployedClients},
+        load::moved_files::MissingFile,
         notices::NoNotices,
     },
     input::client::EvidenceLevel,

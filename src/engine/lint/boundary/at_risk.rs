@@ -21,7 +21,7 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         stage::Stage,
     },
-    engine::{lint::load::inventory::Inventory, request::lookup::Lookup},
+    engine::{load::inventory::Inventory, request::lookup::Lookup},
     input::{
         client::{Effect, EvidenceLevel},
         layout::is_source_code,

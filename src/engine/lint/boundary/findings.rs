@@ -8,9 +8,9 @@ use crate::{
         finding::{Clause, ClientId, Finding, Related},
         rows::{ListedClient, report_uncommitted_reads},
     },
-    engine::lint::{
+    engine::{
+        lint::rules::{assumptions::Assumptions, context::Context},
         load::inventory::Inventory,
-        rules::{assumptions::Assumptions, context::Context},
     },
     input::client::{ClientEntry, EvidenceLevel, Host},
     kafka::{DeliveryGuarantee::ReadCommitted, key},

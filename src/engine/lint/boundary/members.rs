@@ -12,10 +12,8 @@ use crate::{
         rows::{ListedClient, merge_branches, rows_to_show},
     },
     engine::{
-        lint::{
-            load::{inventory::Inventory, loaded::LoadedFile, pipeline_members::ClientIndex, redundant_rows},
-            rules::{context::Context, gate::list_every_client},
-        },
+        lint::rules::{context::Context, gate::list_every_client},
+        load::{inventory::Inventory, loaded::LoadedFile, pipeline_members::ClientIndex, redundant_rows},
         parallel,
         request::pipelines::ResolvedPipeline,
     },

@@ -15,12 +15,10 @@ use crate::{
         rows::{ListedClient, ListedGuarantee},
     },
     engine::{
-        lint::{
-            load::{
-                inventory::Inventory,
-                loaded::{Interest, LoadedFile},
-            },
-            rules::{assumptions::Assumptions, context::Context},
+        lint::rules::{assumptions::Assumptions, context::Context},
+        load::{
+            inventory::Inventory,
+            loaded::{Interest, LoadedFile},
         },
         request::{
             lookup::Lookup,

@@ -10,7 +10,7 @@ use crate::{
     },
     base::rule_id,
     engine::{
-        lint::load::{inventory::Inventory, loaded::LoadedFile},
+        load::{inventory::Inventory, loaded::LoadedFile},
         window::{Participant, is_writer, participants_of},
     },
     kafka::DeliveryGuarantee,

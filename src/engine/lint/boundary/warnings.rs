@@ -10,7 +10,7 @@ use crate::{
         text::and_more,
     },
     engine::{
-        lint::load::loaded::Interest,
+        load::loaded::Interest,
         request::{lookup::Lookup, pipelines::ResolvedPipeline},
     },
     kafka::{

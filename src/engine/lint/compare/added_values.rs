@@ -29,7 +29,7 @@ use crate::{
         stage::leaves_development,
         vfs::FileSystem,
     },
-    engine::lint::load::coverage::{WeakValue, changes_spring_client, weak_evidence},
+    engine::load::coverage::{WeakValue, changes_spring_client, weak_evidence},
     input::{
         evidence::{Evidence, guarantee_key, words},
         layout::is_source_code,

@@ -12,7 +12,7 @@ use crate::{
         source::{Source, Span, file_name},
         vfs::FileSystem,
     },
-    engine::lint::load::coverage::WeakValue,
+    engine::load::coverage::WeakValue,
     input::{
         evidence::{
             connections::{Connections, Container},

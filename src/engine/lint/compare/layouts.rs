@@ -6,7 +6,7 @@ use super::base_pass::History;
 use crate::{
     base::{source::file_name, vfs::FileSystem},
     engine::{
-        lint::load::assumed::layouts_of_revisions,
+        load::assumed::layouts_of_revisions,
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
     },
     input::layout::is_properties,

@@ -6,7 +6,7 @@ use super::changed_files::ChangedFile;
 use crate::{
     analysis::rows::{ListedClient, delivery_mode::DeliveryMode},
     base::source::Source,
-    engine::{lint::load::file_cache::file_cache, request::file_request::FileRequest},
+    engine::{load::file_cache::file_cache, request::file_request::FileRequest},
     input::{
         assembly::Files,
         evidence::{Outline, access::prints_message, squash, without_comments},

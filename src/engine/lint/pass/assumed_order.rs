@@ -5,8 +5,7 @@ use crate::{
     analysis::finding::{Clause, Finding},
     base::{rule_id, sort::sorted_unique, text::pluralize},
     engine::{
-        lint::{load::assumed::AssumedBlocks, rules::undeclared_layers::advise_blocks},
-        request::lookup::Lookup,
+        lint::rules::undeclared_layers::advise_blocks, load::assumed::AssumedBlocks, request::lookup::Lookup,
     },
 };
 

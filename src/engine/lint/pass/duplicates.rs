@@ -9,7 +9,7 @@ use super::finding_settings::FindingSettings;
 use crate::{
     analysis::finding::{ClientId, Edit, FileId, Finding},
     base::{rule_id, source::FileSpan},
-    engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
+    engine::load::{inventory::Inventory, loaded::LoadedFile},
     input::client::Client,
 };
 

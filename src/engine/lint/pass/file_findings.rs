@@ -17,12 +17,10 @@ use crate::{
     },
     base::{rule_id, sort::sorted_unique, source::Span},
     engine::{
-        lint::{
-            load::{
-                loaded::{Interest, LoadedFile},
-                services,
-            },
-            rules::context::{self, Context},
+        lint::rules::context::{self, Context},
+        load::{
+            loaded::{Interest, LoadedFile},
+            services,
         },
         notices::Detail,
         request::lookup::Lookup,

@@ -12,7 +12,7 @@ use super::{
     },
 };
 #[cfg(feature = "tree-sitter")]
-use crate::engine::lint::load::settings_files;
+use crate::engine::load::settings_files;
 use crate::{
     analysis::{
         finding::{ClientId, FileId, Finding, Related},
@@ -22,12 +22,6 @@ use crate::{
     engine::{
         lint::{
             boundary::{BoundaryResults, compare_pipelines},
-            load::{
-                inventory::Inventory,
-                library_of_file::has_only_other_library,
-                loaded::{Interest, LoadedFile},
-                rendering::locations,
-            },
             rules::{
                 assumptions::Assumptions,
                 context::Context,
@@ -38,6 +32,12 @@ use crate::{
                 production_profile::downgrade_if_production_sets_key,
                 project_text,
             },
+        },
+        load::{
+            inventory::Inventory,
+            library_of_file::has_only_other_library,
+            loaded::{Interest, LoadedFile},
+            rendering::locations,
         },
         parallel,
         request::{lookup::Lookup, options::Purpose},

@@ -14,7 +14,7 @@ use crate::{
         rule::{ClientPart, Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
-    engine::lint::{load::inventory::Inventory, rules::project_text::find_key_use},
+    engine::{lint::rules::project_text::find_key_use, load::inventory::Inventory},
     input::{
         application::config_repository_of,
         assembly::Files,

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use crate::{
     analysis::report::{CheckedClients, PartlyCheckedFiles},
-    engine::lint::load::loaded::{Interest, LoadedFile},
+    engine::load::loaded::{Interest, LoadedFile},
     input::client::DeclaredInstance,
 };
 

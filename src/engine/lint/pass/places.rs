@@ -9,7 +9,7 @@ use crate::{
         rule_id,
         source::{FileSpan, Span},
     },
-    engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
+    engine::load::{inventory::Inventory, loaded::LoadedFile},
     input::client::ClientEntry,
 };
 

@@ -8,7 +8,7 @@ use crate::{
         rule::{ClientPart, ConcernedClients},
     },
     base::sort::sorted_unique,
-    engine::lint::load::loaded::LoadedFile,
+    engine::load::loaded::LoadedFile,
     input::client::Host,
 };
 

@@ -9,7 +9,7 @@ use crate::{
         rule::ClientPart,
     },
     base::{rule_id, source::Span},
-    engine::lint::load::loaded::LoadedFile,
+    engine::load::loaded::LoadedFile,
 };
 
 /// The reason why a line that several clients load gets no fix for some of them.

@@ -5,8 +5,7 @@ use std::io;
 use crate::{
     analysis::report::NotChecked,
     engine::{
-        error::Error,
-        lint::{load::inventory::Inventory, rules::gate::has_requirements},
+        error::Error, lint::rules::gate::has_requirements, load::inventory::Inventory,
         request::lookup::Lookup,
     },
     input::{

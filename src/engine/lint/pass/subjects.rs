@@ -10,7 +10,7 @@ use crate::{
         rule::{Rule, calls_line_ignored, definition::PolicyFlag},
     },
     base::sort::sorted_unique,
-    engine::lint::load::loaded::LoadedFile,
+    engine::load::loaded::LoadedFile,
     input::{
         client::{Client, ClientEntry, split_own_name},
         evidence::{guarantee_key, strong_value},

@@ -11,10 +11,8 @@ use crate::{
     base::vfs::Disk,
     engine::{
         error::Error,
-        lint::{
-            load::{inventory::Inventory, loaded::Interest, redundant_rows},
-            rules::{context::Context, gate::list_file_clients},
-        },
+        lint::rules::{context::Context, gate::list_file_clients},
+        load::{inventory::Inventory, loaded::Interest, redundant_rows},
         notices::NoNotices,
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
     },

@@ -7,12 +7,8 @@ use crate::{
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
         error::Error,
-        lint::{
-            load::{
-                inventory::Inventory, loaded::with_ids, reading::report_unreadable, skipped::report_limits,
-            },
-            rules::{context::Context, deployed::DeployedClients, siblings::load_siblings},
-        },
+        lint::rules::{context::Context, deployed::DeployedClients, siblings::load_siblings},
+        load::{inventory::Inventory, loaded::with_ids, reading::report_unreadable, skipped::report_limits},
         notices::{NoNotices, Notices},
         request::{
             brokers::Brokers, file_request::FileRequest, files, lookup::Lookup, options::RunOptions,

@@ -14,7 +14,7 @@ use crate::{
         rule::{DowngradeReason, Rule, keys_assumed_absent, rule},
     },
     base::{rule_id, source::Source},
-    engine::lint::load::{inventory::Inventory, loaded::LoadedFile},
+    engine::load::{inventory::Inventory, loaded::LoadedFile},
     input::{assembly::Files, document::ClientKind, reader, spring::ACK_MODE},
     kafka::Role,
     model::classify::classify,

@@ -18,7 +18,7 @@ use crate::{
     base::version::VersionSet,
     engine::{
         error::Error,
-        lint::load::{moved_files::MissingFile, reading::Reading},
+        load::{moved_files::MissingFile, reading::Reading},
         request::{
             applied::{FileLibrary, FileSettings, ReleaseOrigin},
             brokers::Brokers,

@@ -23,7 +23,7 @@ use crate::{
     },
     base::sort::{group_by_key, sorted_unique, unique_in_order},
     engine::{
-        lint::load::{
+        load::{
             identity_alone::identities_alone,
             inventory::Inventory,
             loaded::{Interest, LoadedFile, with_ids},

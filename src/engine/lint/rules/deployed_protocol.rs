@@ -8,7 +8,7 @@ use std::{collections::HashMap, path::Path, sync::OnceLock};
 use crate::{
     analysis::{finding::Finding, rule::DowngradeReason},
     base::{rule_id, stage::Stage},
-    engine::lint::load::{inventory::Inventory, loaded::layered_clients},
+    engine::load::{inventory::Inventory, loaded::layered_clients},
     input::{
         client::{Client, LayeredClient, Workload},
         document::ContainerId,

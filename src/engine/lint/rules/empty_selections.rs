@@ -27,7 +27,7 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::load::{
+        load::{
             declared::lacks_files,
             identity_alone::identities_alone,
             inventory::Inventory,

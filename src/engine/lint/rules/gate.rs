@@ -30,7 +30,7 @@ use crate::{
         version::{Family, VersionSet},
     },
     engine::{
-        lint::load::{
+        load::{
             identity_alone::identities_alone,
             inventory::Inventory,
             loaded::{Interest, LoadedFile},

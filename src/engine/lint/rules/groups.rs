@@ -12,7 +12,7 @@ use crate::{
         rule::{BrokerFacts, Options, check_against_broker, check_application, check_group},
     },
     base::{rule_id, sort::group_by_key, source::normalize_path},
-    engine::lint::load::loaded::{LoadedFile, with_ids},
+    engine::load::loaded::{LoadedFile, with_ids},
     kafka::Role,
 };
 

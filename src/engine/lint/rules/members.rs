@@ -7,7 +7,7 @@ use std::{
 
 use crate::{
     analysis::finding::ClientId,
-    engine::lint::load::loaded::{LoadedFile, with_ids},
+    engine::load::loaded::{LoadedFile, with_ids},
     input::client::DeclaredClient,
     kafka::Role,
 };

@@ -13,7 +13,7 @@ use crate::{
         version::{Family, VersionSet},
     },
     engine::{
-        lint::load::{inventory::Inventory, loaded::LoadedFile},
+        load::{inventory::Inventory, loaded::LoadedFile},
         notices::NoNotices,
         request::{
             applied::{FileSettings, ReleaseOrigin},

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use crate::{
     analysis::finding::ClientId,
-    engine::lint::load::loaded::{LoadedFile, with_ids},
+    engine::load::loaded::{LoadedFile, with_ids},
     input::client::{Client, LayeredClient, OffsetRoute},
     kafka::Role,
 };

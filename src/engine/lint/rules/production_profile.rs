@@ -6,7 +6,7 @@ use super::deployed_protocol::is_same_client;
 use crate::{
     analysis::{finding::Finding, rule::DowngradeReason},
     base::{rule_id, stage::Stage},
-    engine::lint::load::loaded::{LoadedFile, layered_clients},
+    engine::load::loaded::{LoadedFile, layered_clients},
     input::client::{Client, LayeredClient},
 };
 

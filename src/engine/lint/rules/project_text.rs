@@ -8,7 +8,7 @@ use crate::{
         rule::{DowngradeReason, KeyInModule},
     },
     base::source::{FileSpan, Source},
-    engine::lint::load::loaded::LoadedFile,
+    engine::load::loaded::LoadedFile,
     input::{
         assembly::Files,
         client::{Client, LayeredClient},

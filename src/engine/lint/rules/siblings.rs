@@ -20,7 +20,7 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::load::{
+        load::{
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
         },

@@ -15,7 +15,7 @@ use crate::{
         },
     },
     base::{source::escaped, text::pluralize},
-    engine::lint::load::{
+    engine::load::{
         assumed::{Doubt, DoubtKind},
         inventory::Inventory,
     },

@@ -7,7 +7,7 @@ use crate::{
     analysis::fix::lock_directories,
     base::source::{normalize_path, relative_path},
     engine::{
-        lint::load::moved_files::MissingFile,
+        load::moved_files::MissingFile,
         notices::Notices,
         window::{LocatedPipeline, SizingError},
     },

@@ -6,7 +6,8 @@ use super::{cases::WindowCase, named_files::first_client, options::Sizing};
 use crate::{
     base::text::join_and,
     engine::{
-        lint::{load::release_notices::note_releases, queries::listing::Listing},
+        lint::queries::listing::Listing,
+        load::release_notices::note_releases,
         notices::{NoNotices, Notices},
         window::{
             LocatedPipeline, Query, Selected, SelectedWindow, Selection, SizedClient, Sizer, SizingError,

@@ -10,7 +10,8 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::{
-        lint::{load::release_notices::note_releases, queries::listing::Listing},
+        lint::queries::listing::Listing,
+        load::release_notices::note_releases,
         notices::Notices,
         request::brokers::Brokers,
         window::{LocatedPipeline, Query, Selected, Selection, SizedClient, Sizer, SizingError, select},

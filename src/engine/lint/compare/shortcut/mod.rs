@@ -28,10 +28,8 @@ use crate::{
     base::{version::VersionSet, vfs::FileSystem},
     engine::{
         error::Error,
-        lint::{
-            load::file_cache::file_cache,
-            pass::run::{Pass, Run},
-        },
+        lint::pass::run::{Pass, Run},
+        load::file_cache::file_cache,
         notices::{Notices, Progress},
         request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
     },

@@ -15,7 +15,7 @@ use super::{
 use crate::{
     engine::{
         error::Error,
-        lint::load::{assemble::Assemblies, assumed::AssumedBlocks},
+        load::{assemble::Assemblies, assumed::AssumedBlocks},
         notices::Notices,
         parallel,
         request::lookup::Lookup,

@@ -19,7 +19,7 @@ use crate::{
     analysis::finding::ClientId,
     base::source::{FileSpan, Span, file_name},
     engine::{
-        lint::load::{
+        load::{
             loaded::{LoadedFile, layered_clients},
             overrides::{Change, Overrides, is_timeout},
         },

@@ -10,7 +10,7 @@ use super::warnings::reject_unlisted_environments;
 use crate::{
     engine::{
         error::Error,
-        lint::load::{assemble::Assemblies, assumed::AssumedBlocks, file_cache::cache_for},
+        load::{assemble::Assemblies, assumed::AssumedBlocks, file_cache::cache_for},
         request::lookup::Lookup,
     },
     input::{

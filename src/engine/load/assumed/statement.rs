@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::AssumedBlocks;
 use crate::{
     base::{source::Source, text::pluralize},
-    engine::{lint::load::loaded::LoadedFile, request::lookup::Lookup},
+    engine::{load::loaded::LoadedFile, request::lookup::Lookup},
     input::{
         assembly::Files,
         client::{Client, DeclaredClient},

@@ -12,7 +12,7 @@ use crate::{
     base::source::Source,
     engine::{
         error::Error,
-        lint::load::loaded::{Interest, LoadedFile},
+        load::loaded::{Interest, LoadedFile},
         notices::NoNotices,
         request::{
             file_request::FileRequest,

@@ -15,7 +15,7 @@ use crate::{
         vfs::FileKind,
     },
     engine::{
-        lint::load::{
+        load::{
             assemble::{assemble, assembly_units_for},
             file_cache::cache_for,
         },

@@ -7,7 +7,7 @@ use std::{
 
 use crate::{
     base::source::{Source, Span},
-    engine::lint::load::{loaded::LoadedFile, unread::gaps_hiding_clients},
+    engine::load::{loaded::LoadedFile, unread::gaps_hiding_clients},
     input::{
         assembly::Files,
         client::{LayerSetting, LayeredClient},

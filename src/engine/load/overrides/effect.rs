@@ -2,7 +2,7 @@
 
 use crate::{
     analysis::finding::ClientId,
-    engine::lint::load::loaded::LoadedFile,
+    engine::load::loaded::LoadedFile,
     input::{
         document::UNKNOWN,
         evidence::{Weakening, literal},

@@ -9,7 +9,7 @@ use std::{
 use crate::{
     analysis::finding::ClientId,
     engine::{
-        lint::load::loaded::LoadedFile,
+        load::loaded::LoadedFile,
         request::rendering::renders::{RenderedFile, Renders},
     },
     input::{

@@ -14,7 +14,7 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::load::{families::assign_families, library_of_file::library_of},
+        load::{families::assign_families, library_of_file::library_of},
         notices::NoNotices,
         request::{
             files::{named_input, read_error},

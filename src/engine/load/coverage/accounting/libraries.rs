@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::{Accounting, Searched, is_inferred};
 use crate::{
     base::source::file_name,
-    engine::lint::load::coverage::{
+    engine::load::coverage::{
         packages::is_in_project,
         standing::Standing::{self, Read, UnreadClient},
     },

@@ -17,7 +17,7 @@ use crate::{
     analysis::finding::ClientId,
     base::source::{FileSpan, Source, Span, file_name},
     engine::{
-        lint::load::loaded::{LoadedFile, layered_clients},
+        load::loaded::{LoadedFile, layered_clients},
         request::rendering::renders::Renders,
     },
     input::{

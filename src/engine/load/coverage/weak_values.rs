@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::{accounting::is_inferred, listed::Listed};
 use crate::{
     base::source::{Source, Span, file_name, slash_path},
-    engine::lint::load::{
+    engine::load::{
         inventory::Inventory,
         loaded::{Interest, LoadedFile},
     },

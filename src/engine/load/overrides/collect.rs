@@ -15,7 +15,7 @@ use crate::{
         sort::group_by_key,
         source::{FileSpan, Source, Span},
     },
-    engine::lint::load::loaded::LoadedFile,
+    engine::load::loaded::LoadedFile,
     input::{
         assembly::Files,
         client::{

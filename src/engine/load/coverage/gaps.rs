@@ -9,7 +9,7 @@ use super::standing::{Standing, Unaccounted};
 use crate::{
     analysis::suppress::lines_with_gap_exception,
     base::{sort::sorted_unique, source::Span},
-    engine::lint::load::{loaded::LoadedFile, overrides::is_timeout, skipped::file_gaps},
+    engine::load::{loaded::LoadedFile, overrides::is_timeout, skipped::file_gaps},
     input::{
         assembly::Files,
         document::{Gap, GapKind},

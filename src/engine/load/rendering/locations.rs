@@ -14,7 +14,7 @@ use crate::{
         source::{FileSpan, Span, escaped},
     },
     engine::{
-        lint::load::{
+        load::{
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
             skipped::file_gaps,
