@@ -6,6 +6,7 @@ pub(crate) mod load;
 pub(crate) mod notices;
 mod parallel;
 pub(crate) mod request;
+pub(crate) mod rules;
 pub mod simulate;
 pub mod upgrade;
 pub(crate) mod window;

@@ -9,7 +9,7 @@ use crate::{
         rule::{CheckTarget, File},
     },
     base::source::escaped,
-    engine::{lint::rules::context::Context, request::task::Task},
+    engine::{request::task::Task, rules::context::Context},
     input::client::ParsedFile,
     kafka::Role,
 };

@@ -9,7 +9,6 @@ use super::{
         fixed_file::{FixOptions, replace},
         run::{Pass, Run},
     },
-    rules::context::Context,
 };
 use crate::{
     analysis::report::Report,
@@ -29,6 +28,7 @@ use crate::{
             options::RunOptions,
             scope::{Overrides, Scope},
         },
+        rules::context::Context,
     },
 };
 

@@ -22,7 +22,6 @@ use super::{
         details::RunDetails,
         run::{Pass, Run},
     },
-    rules::context::Context,
 };
 use crate::{
     analysis::{
@@ -45,6 +44,7 @@ use crate::{
             rendering::built_dependencies::reveal_downloads,
             work_tree::{WorkTreeOptions, reject_unadded_policy},
         },
+        rules::context::Context,
     },
     input::client::EvidenceLevel,
     kafka::Role,

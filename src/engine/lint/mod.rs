@@ -21,7 +21,6 @@ mod driver;
 pub(crate) mod edit;
 pub(crate) mod pass;
 pub(crate) mod queries;
-pub(crate) mod rules;
 #[cfg(feature = "lsp")]
 pub(crate) mod single_file;
 #[cfg(test)]
@@ -41,6 +40,7 @@ pub use crate::engine::request::patches::{Differences, PatchDifference, Patches}
 pub use crate::engine::request::release_spec::ReleaseSpec;
 pub use crate::engine::request::scope::{Overrides, Scope};
 pub use crate::engine::request::task::Task;
+pub use crate::engine::rules::context::Context;
 pub use check::{Check, lint, lint_all};
 #[cfg(feature = "system")]
 pub use compare::base_releases::BaseReleases;
@@ -48,4 +48,3 @@ pub use compare::base_releases::BaseReleases;
 pub use compare::baseline::Baselines;
 pub use pass::fixed_file::{FixOptions, FixedFile, replace};
 pub use pass::run::Run;
-pub use rules::context::Context;

@@ -8,7 +8,6 @@ use crate::{
     base::source::Source,
     engine::{
         error::Error,
-        lint::rules::context::Context,
         load::{reading::Reading, release_notices::note_releases},
         notices::{NoNotices, Notices},
         request::{
@@ -16,6 +15,7 @@ use crate::{
             scope::{Overrides, Scope},
             task::Task,
         },
+        rules::context::Context,
     },
     kafka::Role,
     model::resolve::{ClientConfig, Closeness, ResolvedClient},

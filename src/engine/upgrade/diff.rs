@@ -12,12 +12,12 @@ use crate::{
     base::version::{Version, VersionSet},
     engine::{
         error::Error,
-        lint::rules::context::Context,
         load::reading::Reading,
         notices::Notices,
         request::{
             applied::ReleaseOrigin, brokers::Brokers, release_spec::ReleaseSpec, scope::Scope, task::Task,
         },
+        rules::context::Context,
     },
     input::client::{Client, Host, ParsedFile},
     kafka::key,

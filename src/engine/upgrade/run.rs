@@ -27,13 +27,11 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            pass::fixed_file::replace,
-            rules::context::{ClientFindings, Context},
-        },
+        lint::pass::fixed_file::replace,
         load::reading::Reading,
         notices::Notices,
         request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
+        rules::context::{ClientFindings, Context},
     },
     input::client::{Client, Host, ParsedFile},
     model::{

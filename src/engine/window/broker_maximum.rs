@@ -14,8 +14,8 @@ use crate::{
     },
     base::rule_id,
     engine::{
-        lint::rules::{context::Context, deployed::DeployedClients, only_broker::sets_transaction_limit},
         load::{inventory::Inventory, loaded::LoadedFile},
+        rules::{context::Context, deployed::DeployedClients, only_broker::sets_transaction_limit},
     },
     input::client::{Client, ExactlyOnceSink},
     txn_window::{

@@ -30,16 +30,16 @@ use crate::{
     base::text::join_and,
     engine::{
         error::Error,
-        lint::rules::{
-            context::Context,
-            deployed::{DeployedClient, DeployedClients},
-        },
         load::inventory::Inventory,
         notices::NoNotices,
         request::{
             file_request::FileRequest,
             files::{Input, named_input},
             options::Purpose,
+        },
+        rules::{
+            context::Context,
+            deployed::{DeployedClient, DeployedClients},
         },
     },
     input::{

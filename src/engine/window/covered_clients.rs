@@ -11,7 +11,7 @@ use super::{
 use crate::{
     analysis::rows::ListedClient,
     base::sort::sorted_unique,
-    engine::lint::rules::deployed::{DeployedClient, DeployedClients},
+    engine::rules::deployed::{DeployedClient, DeployedClients},
     input::client::EvidenceLevel,
     kafka::Role,
 };

@@ -16,11 +16,11 @@ use super::{
 use crate::{
     base::source::{file_name, normalize_path},
     engine::{
-        lint::rules::{
+        notices::Notices,
+        rules::{
             code_signs::starts_by_itself,
             deployed::{Configuration, DeployedClient, DeployedClients},
         },
-        notices::Notices,
     },
     input::{config_source::is_application_file, layout::is_properties, reader},
     kafka::Role,

@@ -18,7 +18,7 @@ use crate::{
         source::{FileSpan, Source},
         version::{Family, Version, VersionSet, release},
     },
-    engine::{lint::rules::context::Context, request::task::Task},
+    engine::{request::task::Task, rules::context::Context},
     input::reader,
     kafka::{Role, key},
     model::classify::classify_as,

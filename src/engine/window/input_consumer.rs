@@ -12,8 +12,8 @@ use super::{
 use crate::{
     base::version::Version,
     engine::{
-        lint::rules::{deployed::DeployedClient, offset_pairs::Pairing},
         notices::NoNotices,
+        rules::{deployed::DeployedClient, offset_pairs::Pairing},
     },
     kafka::Role,
     txn_window::{driver::Driver, inputs::InputName, note::Note},

@@ -18,7 +18,7 @@ use super::{
 use crate::{
     analysis::rule::BrokerFacts,
     base::version::{Version, VersionSet},
-    engine::{lint::rules::deployed::DeployedClient, request::files::Input},
+    engine::{request::files::Input, rules::deployed::DeployedClient},
     txn_window::{
         driver::Driver,
         inputs::InputName,

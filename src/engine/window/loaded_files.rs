@@ -5,7 +5,7 @@ use super::{
     transactional::{TransactionUse, participants_of},
 };
 use crate::{
-    engine::lint::rules::deployed::{DeployedClient, DeployedClients},
+    engine::rules::deployed::{DeployedClient, DeployedClients},
     kafka::key,
     model::effective::Certainty,
 };

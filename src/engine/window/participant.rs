@@ -10,10 +10,10 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::{
-        lint::rules::deployed::Configuration,
         load::{loaded::has_plain_files, reading::load_clients},
         notices::Notices,
         request::{applied::FileSettings, files::Input, lookup::Lookup, task::Task},
+        rules::deployed::Configuration,
     },
     input::{
         client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},

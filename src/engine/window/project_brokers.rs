@@ -9,7 +9,7 @@ use super::{participant::Participant, pause_limits::MAX_SESSION_KEY, pipeline::L
 use crate::{
     analysis::rule::{BrokerFacts, Fact},
     base::{version::Version, vfs::FileKind},
-    engine::{lint::rules::only_broker::brokers_with_limits, request::lookup::Lookup},
+    engine::{request::lookup::Lookup, rules::only_broker::brokers_with_limits},
     kafka::Role,
     txn_window::{
         inputs::{BROKER_MAX_KEY, SWEEP_KEY},

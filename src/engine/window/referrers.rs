@@ -8,7 +8,7 @@ use std::path::Path;
 use super::{participant::only_refers_to, transactional::writes};
 use crate::{
     base::source::file_name,
-    engine::lint::rules::deployed::{DeployedClient, DeployedClients},
+    engine::rules::deployed::{DeployedClient, DeployedClients},
     input::{client::EvidenceLevel, reader::is_source_code},
 };
 

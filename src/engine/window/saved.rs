@@ -10,9 +10,9 @@ use super::pipeline::LocatedPipeline;
 use crate::{
     base::{sort::sorted_unique, source::slash_path},
     engine::{
-        lint::rules::only_broker::defines_brokers,
         load::moved_files::MissingFile,
         request::{file_request::FileRequest, lookup::Lookup, pipelines::file_outside_checkout},
+        rules::only_broker::defines_brokers,
     },
 };
 

@@ -20,9 +20,9 @@ use crate::{
     base::{sort::sorted_unique, text::join_and},
     engine::{
         error::Error,
-        lint::rules::deployed::{DeployedClient, DeployedClients},
         load::moved_files::MissingFile,
         notices::NoNotices,
+        rules::deployed::{DeployedClient, DeployedClients},
     },
     input::client::EvidenceLevel,
     kafka::Role,

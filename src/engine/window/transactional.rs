@@ -6,7 +6,7 @@ use super::participant::Participant;
 use crate::{
     analysis::rows::ListedClient,
     base::version::Version,
-    engine::{lint::rules::deployed::DeployedClient, request::task::Task},
+    engine::{request::task::Task, rules::deployed::DeployedClient},
     input::{client::Client, evidence::has_outside_comments},
     kafka::{DeliveryGuarantee, Role, Value, key},
 };

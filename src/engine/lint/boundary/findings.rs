@@ -9,8 +9,8 @@ use crate::{
         rows::{ListedClient, report_uncommitted_reads},
     },
     engine::{
-        lint::rules::{assumptions::Assumptions, context::Context},
         load::inventory::Inventory,
+        rules::{assumptions::Assumptions, context::Context},
     },
     input::client::{ClientEntry, EvidenceLevel, Host},
     kafka::{DeliveryGuarantee::ReadCommitted, key},

@@ -12,10 +12,10 @@ use crate::{
         rows::{ListedClient, merge_branches, rows_to_show},
     },
     engine::{
-        lint::rules::{context::Context, gate::list_every_client},
         load::{inventory::Inventory, loaded::LoadedFile, pipeline_members::ClientIndex, redundant_rows},
         parallel,
         request::pipelines::ResolvedPipeline,
+        rules::{context::Context, gate::list_every_client},
     },
     input::client::EvidenceLevel,
     kafka::Role,

@@ -15,7 +15,6 @@ use crate::{
         rows::{ListedClient, ListedGuarantee},
     },
     engine::{
-        lint::rules::{assumptions::Assumptions, context::Context},
         load::{
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
@@ -24,6 +23,7 @@ use crate::{
             lookup::Lookup,
             pipelines::{PipelineDeclaration, ResolvedPipeline},
         },
+        rules::{assumptions::Assumptions, context::Context},
     },
     kafka::{DeliveryGuarantee::ReadCommitted, Role},
 };

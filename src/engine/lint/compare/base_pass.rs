@@ -14,10 +14,7 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            pass::run::{Pass, Run},
-            rules::context::Context,
-        },
+        lint::pass::run::{Pass, Run},
         notices::{NoNotices, Notices},
         request::{
             brokers::Brokers,
@@ -27,6 +24,7 @@ use crate::{
             rendering::built_dependencies::reveal_downloads,
             scope::Scope,
         },
+        rules::context::Context,
     },
     input::{layout::is_copy, reader::is_candidate},
     workspace::{

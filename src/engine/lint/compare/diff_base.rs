@@ -34,12 +34,10 @@ use crate::{
     base::text::join_and,
     engine::{
         error::Error,
-        lint::{
-            pass::run::{Pass, Run},
-            rules::context::Context,
-        },
+        lint::pass::run::{Pass, Run},
         notices::Notices,
         request::{file_request::FileRequest, scope::Scope},
+        rules::context::Context,
         window::WindowFits,
     },
 };

@@ -6,8 +6,8 @@ use super::changed_lines::ChangedLines;
 use crate::{
     analysis::{finding::Finding, rows::ListedClient, rule::File},
     base::version::VersionSet,
-    engine::lint::{
-        pass::run::{Pass, Run},
+    engine::{
+        lint::pass::run::{Pass, Run},
         rules::context::{ClientFindings, Context},
     },
 };

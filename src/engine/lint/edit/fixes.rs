@@ -21,12 +21,10 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
-            rules::context::Context,
-        },
+        lint::pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
         notices::{NoNotices, Notices},
         request::{file_request::FileRequest, files::Input},
+        rules::context::Context,
     },
     input::reader,
 };

@@ -5,7 +5,7 @@ use crate::{
     analysis::finding::{Clause, Finding},
     base::{rule_id, sort::sorted_unique, text::pluralize},
     engine::{
-        lint::rules::undeclared_layers::advise_blocks, load::assumed::AssumedBlocks, request::lookup::Lookup,
+        load::assumed::AssumedBlocks, request::lookup::Lookup, rules::undeclared_layers::advise_blocks,
     },
 };
 

@@ -17,13 +17,13 @@ use crate::{
     },
     base::{rule_id, sort::sorted_unique, source::Span},
     engine::{
-        lint::rules::context::{self, Context},
         load::{
             loaded::{Interest, LoadedFile},
             services,
         },
         notices::Detail,
         request::lookup::Lookup,
+        rules::context::{self, Context},
     },
     input::{
         client::{Client, EvidenceLevel, ParsedFile},

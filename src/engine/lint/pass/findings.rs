@@ -20,19 +20,7 @@ use crate::{
     },
     base::{rule_id, source::FileSpan},
     engine::{
-        lint::{
-            boundary::{BoundaryResults, compare_pipelines},
-            rules::{
-                assumptions::Assumptions,
-                context::Context,
-                deployed_protocol::{ClientsInContainers, downgrade_if_protocol_is_deployed},
-                failed_start::FailedStarts,
-                gate::{check_requirements_and_gaps, has_requirements, window_gap_finding},
-                groups::ClientGroup,
-                production_profile::downgrade_if_production_sets_key,
-                project_text,
-            },
-        },
+        lint::boundary::{BoundaryResults, compare_pipelines},
         load::{
             inventory::Inventory,
             library_of_file::has_only_other_library,
@@ -41,6 +29,16 @@ use crate::{
         },
         parallel,
         request::{lookup::Lookup, options::Purpose},
+        rules::{
+            assumptions::Assumptions,
+            context::Context,
+            deployed_protocol::{ClientsInContainers, downgrade_if_protocol_is_deployed},
+            failed_start::FailedStarts,
+            gate::{check_requirements_and_gaps, has_requirements, window_gap_finding},
+            groups::ClientGroup,
+            production_profile::downgrade_if_production_sets_key,
+            project_text,
+        },
         window::{WindowFinding, WindowResults},
     },
     input::client::{EvidenceLevel, Inference},

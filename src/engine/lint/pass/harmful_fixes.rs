@@ -14,7 +14,7 @@ use crate::{
         rule::{ClientPart, Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
-    engine::{lint::rules::project_text::find_key_use, load::inventory::Inventory},
+    engine::{load::inventory::Inventory, rules::project_text::find_key_use},
     input::{
         application::config_repository_of,
         assembly::Files,

@@ -25,14 +25,7 @@ use crate::{
     base::{source::slash_path, version::VersionSet},
     engine::{
         error::Error,
-        lint::{
-            boundary::ReadersAtRisk,
-            rules::{
-                context::Context,
-                empty_selections, gate,
-                siblings::{load_siblings, note_producers_without_broker},
-            },
-        },
+        lint::boundary::ReadersAtRisk,
         load::{
             assumed::AssumedBlocks,
             coverage::{WeakValue, weak_values},
@@ -53,6 +46,11 @@ use crate::{
             pipelines::{PipelineDeclaration, absolute_path},
             rendering::renders::Renders,
             task::Task,
+        },
+        rules::{
+            context::Context,
+            empty_selections, gate,
+            siblings::{load_siblings, note_producers_without_broker},
         },
         window::{SavedWindows, WindowFits, WindowResults},
     },

@@ -5,8 +5,7 @@ use std::io;
 use crate::{
     analysis::report::NotChecked,
     engine::{
-        error::Error, lint::rules::gate::has_requirements, load::inventory::Inventory,
-        request::lookup::Lookup,
+        error::Error, load::inventory::Inventory, request::lookup::Lookup, rules::gate::has_requirements,
     },
     input::{
         document::{Gap, GapKind},

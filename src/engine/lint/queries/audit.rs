@@ -19,10 +19,10 @@ use crate::{
         lint::{
             compare::baseline::{Baselines, Coverage},
             pass::run::Pass,
-            rules::context::Context,
         },
         notices::{NoNotices, Notices, Progress},
         request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
+        rules::context::Context,
     },
     kafka::{DeliveryUse, is_secret_key},
     workspace::project::{Declaration, DeclarationKind},

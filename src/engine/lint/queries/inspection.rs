@@ -11,10 +11,10 @@ use crate::{
     base::vfs::Disk,
     engine::{
         error::Error,
-        lint::rules::{context::Context, gate::list_file_clients},
         load::{inventory::Inventory, loaded::Interest, redundant_rows},
         notices::NoNotices,
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
+        rules::{context::Context, gate::list_file_clients},
     },
     input::client::EvidenceLevel,
     model::resolve::ResolvedClient,

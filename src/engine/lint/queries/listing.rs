@@ -7,13 +7,13 @@ use crate::{
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
         error::Error,
-        lint::rules::{context::Context, deployed::DeployedClients, siblings::load_siblings},
         load::{inventory::Inventory, loaded::with_ids, reading::report_unreadable, skipped::report_limits},
         notices::{NoNotices, Notices},
         request::{
             brokers::Brokers, file_request::FileRequest, files, lookup::Lookup, options::RunOptions,
             scope::Scope,
         },
+        rules::{context::Context, deployed::DeployedClients, siblings::load_siblings},
         window::{LocatedPipeline, SavedWindows},
     },
     kafka::Role,
