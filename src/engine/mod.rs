@@ -1,5 +1,6 @@
 //! The implementation of each command, independent of flags and output formats.
 
+pub(crate) mod boundary;
 pub(crate) mod error;
 pub mod lint;
 pub(crate) mod load;

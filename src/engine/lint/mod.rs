@@ -12,7 +12,6 @@
 //! `check` has the library's entry points. The command of that name enters at `driver`, which runs the steps in order.
 //! `queries` runs the steps for the other commands.
 
-pub(crate) mod boundary;
 pub(crate) mod check;
 #[cfg(feature = "system")]
 pub(crate) mod compare;

@@ -5,7 +5,7 @@ use crate::{
         sort::sorted_unique,
         text::{join_or, to_sentence},
     },
-    engine::lint::boundary::ReadersAtRisk,
+    engine::boundary::ReadersAtRisk,
     render::{escaped, join_and},
 };
 

@@ -22,7 +22,7 @@ use crate::{
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
     },
-    engine::{lint::boundary::ReadersAtRisk, load::assumed::AssumedOrder, request::applied::ReleaseProblem},
+    engine::{boundary::ReadersAtRisk, load::assumed::AssumedOrder, request::applied::ReleaseProblem},
     input::client::EvidenceLevel,
     kafka::Role,
     model::{classify::Kind, effective::Era},

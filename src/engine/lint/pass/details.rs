@@ -8,7 +8,7 @@ use crate::{
         rows::ListedClient,
     },
     base::version::VersionSet,
-    engine::{lint::boundary::ReadersAtRisk, load::assumed::AssumedOrder},
+    engine::{boundary::ReadersAtRisk, load::assumed::AssumedOrder},
     kafka::Role,
 };
 

@@ -20,7 +20,7 @@ use crate::{
     },
     base::{rule_id, source::FileSpan},
     engine::{
-        lint::boundary::{BoundaryResults, compare_pipelines},
+        boundary::{BoundaryResults, compare_pipelines},
         load::{
             inventory::Inventory,
             library_of_file::has_only_other_library,

@@ -24,8 +24,8 @@ use crate::{
     },
     base::{source::slash_path, version::VersionSet},
     engine::{
+        boundary::ReadersAtRisk,
         error::Error,
-        lint::boundary::ReadersAtRisk,
         load::{
             assumed::AssumedBlocks,
             coverage::{WeakValue, weak_values},
