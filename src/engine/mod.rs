@@ -6,6 +6,7 @@ pub mod lint;
 pub(crate) mod load;
 pub(crate) mod notices;
 mod parallel;
+pub(crate) mod pass;
 pub(crate) mod request;
 pub(crate) mod rules;
 pub mod simulate;

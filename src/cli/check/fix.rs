@@ -11,11 +11,11 @@ use crate::{
     },
     cli::{CliError, Terminal},
     engine::{
-        lint::pass::{
+        notices::Notices,
+        pass::{
             fixed_file::{FixOptions, FixedFile},
             run::Run,
         },
-        notices::Notices,
     },
     render::{check::write_patch, pluralize},
 };

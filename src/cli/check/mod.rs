@@ -32,8 +32,9 @@ use crate::{
     },
     base::text::pluralize,
     engine::{
-        lint::{check::Check, pass::run::Run},
+        lint::check::Check,
         notices::{Detail, Notices},
+        pass::run::Run,
         request::{
             options::{Purpose, RunOptions},
             scope::Overrides,

@@ -15,7 +15,7 @@ use crate::{
     },
     base::{sort::group_by_key, source::escaped, text::shell_word, version::VersionSet},
     cli::{CliError, Terminal, terminal::write_to_file},
-    engine::{lint::pass::run::Run, notices::Notices, request::files::InputSource},
+    engine::{notices::Notices, pass::run::Run, request::files::InputSource},
     input::client::EvidenceLevel,
     render::{
         TextStyle,

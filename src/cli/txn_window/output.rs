@@ -19,8 +19,8 @@ use crate::{
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         error::Error,
-        lint::pass::fixed_file::replace,
         notices::Notices,
+        pass::fixed_file::replace,
         request::files,
         window::command::{CheckedWindow, LimitEdit, Overview, Plan, Risk, Sizing, WindowCase},
     },

@@ -3,13 +3,7 @@
 
 use std::{io, sync::Arc};
 
-use super::{
-    edit::{applied_fixes::report_applied_fixes, fixes},
-    pass::{
-        fixed_file::{FixOptions, replace},
-        run::{Pass, Run},
-    },
-};
+use super::edit::{applied_fixes::report_applied_fixes, fixes};
 use crate::{
     analysis::report::Report,
     base::{
@@ -21,6 +15,10 @@ use crate::{
         load::{moved_files::verify_pipeline_files, release_notices::report_releases},
         notices::{Detail, NoNotices, Notices},
         parallel,
+        pass::{
+            fixed_file::{FixOptions, replace},
+            run::{Pass, Run},
+        },
         request::{
             applied::ReleaseOrigin,
             brokers::Brokers,
@@ -133,8 +131,8 @@ impl Check {
         emit_release_notes(&pass, request.lookup.options(), notices);
 
         let Pass { mut run, clients, assumed, .. } = pass;
-        super::pass::assumed_order::ask_once(&mut run, &assumed, &request.lookup);
-        super::pass::other_builds::mention_other_builds(&mut run, &request.lookup);
+        crate::engine::pass::assumed_order::ask_once(&mut run, &assumed, &request.lookup);
+        crate::engine::pass::other_builds::mention_other_builds(&mut run, &request.lookup);
         run.report.add_policy_remarks();
         if !self.mending.writes() {
             run.piped = None;

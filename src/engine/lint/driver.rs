@@ -18,10 +18,6 @@ use super::{
         shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
     },
     edit::{fixes, suppressions},
-    pass::{
-        details::RunDetails,
-        run::{Pass, Run},
-    },
 };
 use crate::{
     analysis::{
@@ -37,6 +33,10 @@ use crate::{
     engine::{
         error::Error,
         notices::{NoNotices, Notices},
+        pass::{
+            details::RunDetails,
+            run::{Pass, Run},
+        },
         request::{
             applied::ReleaseProblem,
             file_request::FileRequest,

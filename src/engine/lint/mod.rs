@@ -18,7 +18,6 @@ pub(crate) mod compare;
 #[cfg(feature = "system")]
 mod driver;
 pub(crate) mod edit;
-pub(crate) mod pass;
 pub(crate) mod queries;
 #[cfg(feature = "lsp")]
 pub(crate) mod single_file;
@@ -30,6 +29,8 @@ pub use crate::engine::error::{Error, describe_io_error, did_you_mean};
 pub use crate::engine::load::reading::Reading;
 pub use crate::engine::load::release_notices::note_releases;
 pub use crate::engine::notices::{NoNotices, Notices, Progress};
+pub use crate::engine::pass::fixed_file::{FixOptions, FixedFile, replace};
+pub use crate::engine::pass::run::Run;
 pub use crate::engine::request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection};
 pub use crate::engine::request::brokers::Brokers;
 pub use crate::engine::request::documents::DocumentCache;
@@ -45,5 +46,3 @@ pub use check::{Check, lint, lint_all};
 pub use compare::base_releases::BaseReleases;
 #[cfg(feature = "system")]
 pub use compare::baseline::Baselines;
-pub use pass::fixed_file::{FixOptions, FixedFile, replace};
-pub use pass::run::Run;

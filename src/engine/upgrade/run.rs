@@ -27,9 +27,9 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::pass::fixed_file::replace,
         load::reading::Reading,
         notices::Notices,
+        pass::fixed_file::replace,
         request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
         rules::context::{ClientFindings, Context},
     },

@@ -14,8 +14,8 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::pass::run::{Pass, Run},
         notices::{NoNotices, Notices},
+        pass::run::{Pass, Run},
         request::{
             brokers::Brokers,
             file_request::FileRequest,

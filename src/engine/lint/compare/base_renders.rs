@@ -20,8 +20,8 @@ use crate::{
     },
     base::source::{file_name, normalize_path},
     engine::{
-        lint::pass::run::{Pass, Run},
         notices::Notices,
+        pass::run::{Pass, Run},
         request::{
             file_request::FileRequest,
             rendering::{

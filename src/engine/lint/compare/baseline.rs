@@ -27,8 +27,8 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::pass::run::{Pass, Run},
         notices::Notices,
+        pass::run::{Pass, Run},
         request::{file_request::FileRequest, lookup::Lookup},
     },
     workspace::git::display_path_in,

@@ -31,7 +31,7 @@ use super::{
 };
 use crate::{
     analysis::{report::GateNotice, rows::ListedClient},
-    engine::{lint::pass::run::Pass, request::file_request::FileRequest},
+    engine::{pass::run::Pass, request::file_request::FileRequest},
 };
 
 /// A commit that the change is compared with, and how its clients correspond to the current ones.

@@ -17,7 +17,7 @@ use crate::{
         },
     },
     base::{source::FileSpan, stage::are_before_production},
-    engine::lint::pass::run::{Pass, Run},
+    engine::pass::run::{Pass, Run},
     input::{client::EvidenceLevel, evidence::any_setting::WrittenSetting},
     kafka::redacted,
 };

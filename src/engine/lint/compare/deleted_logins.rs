@@ -8,9 +8,8 @@ use crate::{
         finding::{Finding, Severity},
         rows::ListedClient,
     },
-    base::rule_id,
-    base::source::Source,
-    engine::lint::pass::run::Pass,
+    base::{rule_id, source::Source},
+    engine::pass::run::Pass,
     input::evidence::mentions,
 };
 

@@ -34,8 +34,8 @@ use crate::{
     base::text::join_and,
     engine::{
         error::Error,
-        lint::pass::run::{Pass, Run},
         notices::Notices,
+        pass::run::{Pass, Run},
         request::{file_request::FileRequest, scope::Scope},
         rules::context::Context,
         window::WindowFits,

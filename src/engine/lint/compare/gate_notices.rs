@@ -20,7 +20,7 @@ use crate::{
         text::pluralize,
     },
     engine::{
-        lint::pass::run::{Pass, Run},
+        pass::run::{Pass, Run},
         request::{applied::FileSettings, file_request::FileRequest},
     },
     input::document::ServiceName,

@@ -31,7 +31,7 @@ use crate::{
         version::VersionSet,
     },
     engine::{
-        lint::pass::{finding_settings::FindingSettings, run::Pass},
+        pass::{finding_settings::FindingSettings, run::Pass},
         request::task::Task,
     },
     input::{

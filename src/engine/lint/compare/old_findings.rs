@@ -14,7 +14,7 @@ use crate::{
         rule::{Rule, definition::RuleGroup, is_about_delivery, rule},
     },
     base::sort::group_by_key,
-    engine::{lint::pass::run::Pass, window::WindowFits},
+    engine::{pass::run::Pass, window::WindowFits},
     input::{
         document::{ClientIdentity, describe_environments},
         evidence::{Weakening, guarantee_key, words},

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use crate::{
     analysis::{report::GateNotice, rows::ListedClient},
     base::{sort::group_by_key, text::pluralize},
-    engine::{lint::pass::run::Pass, request::pipelines::PipelineDeclaration},
+    engine::{pass::run::Pass, request::pipelines::PipelineDeclaration},
     input::client::EvidenceLevel,
     kafka::Role,
 };

@@ -7,7 +7,7 @@ use std::collections::HashSet;
 use crate::{
     analysis::{finding::Finding, report::Report, suppress::SuppressedBy},
     base::{rule_id, source::Span},
-    engine::lint::pass::run::Pass,
+    engine::pass::run::Pass,
 };
 
 /// Adds the findings that fail `since_push` to `pass`. Both are comparisons of the same files.

@@ -7,7 +7,7 @@ use crate::{
     analysis::{finding::Finding, rows::ListedClient, rule::File},
     base::version::VersionSet,
     engine::{
-        lint::pass::run::{Pass, Run},
+        pass::run::{Pass, Run},
         rules::context::{ClientFindings, Context},
     },
 };

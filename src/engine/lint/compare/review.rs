@@ -24,7 +24,7 @@ use crate::{
     },
     base::{sort::sorted_unique, source::normalize_path, text::yes_no_unknown},
     engine::{
-        lint::pass::run::Pass,
+        pass::run::Pass,
         request::{file_request::FileRequest, lookup::Lookup},
     },
     input::document::GapKind,

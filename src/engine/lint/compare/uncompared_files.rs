@@ -11,7 +11,7 @@ use super::{
 use crate::{
     analysis::report::UncomparedFile,
     base::{sort::sorted_unique, source::Source},
-    engine::{lint::pass::run::Pass, request::file_request::FileRequest},
+    engine::{pass::run::Pass, request::file_request::FileRequest},
     input::evidence::any_setting::{WrittenSetting, written_settings},
     model::resolve::take_known_matches,
 };

@@ -21,8 +21,8 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
         notices::{NoNotices, Notices},
+        pass::{fixed_file::FixedFile, run::Pass, shared_edits::SHARED_LINE},
         request::{file_request::FileRequest, files::Input},
         rules::context::Context,
     },

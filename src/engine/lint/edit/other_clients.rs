@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use crate::{
     analysis::{finding::Finding, report::ReportedFile, rows::ListedClient},
     base::{sort::group_by_key, source::FileSpan},
-    engine::lint::pass::run::Pass,
+    engine::pass::run::Pass,
     input::{client::Client, document::ClientIdentity},
     kafka::Role,
 };

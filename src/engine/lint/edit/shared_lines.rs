@@ -13,8 +13,8 @@ use crate::{
     base::{sort::group_by_key, source::Source},
     engine::{
         error::Error,
-        lint::pass::{fixed_file::replace, run::Pass},
         notices::Notices,
+        pass::{fixed_file::replace, run::Pass},
     },
     input::{
         client::{Client, DeclaredClient},

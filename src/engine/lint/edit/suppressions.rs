@@ -13,11 +13,11 @@ use crate::{
     base::{source::Source, text::pluralize},
     engine::{
         error::Error,
-        lint::pass::{
+        notices::Notices,
+        pass::{
             fixed_file::replace,
             run::{Pass, Run},
         },
-        notices::Notices,
         request::{file_request::FileRequest, files::InputSource},
     },
     input::{client::ParsedFile, reader},

@@ -16,11 +16,9 @@ use crate::{
     },
     engine::{
         error::Error,
-        lint::{
-            compare::baseline::{Baselines, Coverage},
-            pass::run::Pass,
-        },
+        lint::compare::baseline::{Baselines, Coverage},
         notices::{NoNotices, Notices, Progress},
+        pass::run::Pass,
         request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
         rules::context::Context,
     },

@@ -5,8 +5,9 @@ use std::{collections::BTreeMap, fs, io};
 use crate::{
     analysis::fix::FixLevel,
     engine::{
-        lint::{check::Check, compare::baseline::Baselines, pass::fixed_file::FixOptions},
+        lint::{check::Check, compare::baseline::Baselines},
         notices::NoNotices,
+        pass::fixed_file::FixOptions,
         request::{brokers::Brokers, scope::Scope},
     },
     input::reader,

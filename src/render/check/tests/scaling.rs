@@ -13,12 +13,9 @@ use crate::{
         source::{Source, steps},
     },
     engine::{
-        lint::{
-            check::Check,
-            compare::baseline::Baselines,
-            pass::{fixed_file::FixOptions, run::Run},
-        },
+        lint::{check::Check, compare::baseline::Baselines},
         notices::NoNotices,
+        pass::{fixed_file::FixOptions, run::Run},
         request::{options::RunOptions, scope::Scope},
     },
     render::{

@@ -28,9 +28,9 @@ use crate::{
     base::{version::VersionSet, vfs::FileSystem},
     engine::{
         error::Error,
-        lint::pass::run::{Pass, Run},
         load::file_cache::file_cache,
         notices::{Notices, Progress},
+        pass::run::{Pass, Run},
         request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},
     },
     input::client::EvidenceLevel,
