@@ -11,7 +11,7 @@ use super::{
 use crate::{
     analysis::fix::SideEffect,
     engine::{
-        lint::edit::new_errors::new_errors,
+        edit::new_errors::new_errors,
         notices::Notices,
         request::release_spec::ReleaseSpec,
         upgrade::{ClientUpgrade, LoadedUpgrade, RewriteOptions, Upgrade, UpgradeOptions, WantedGuarantee},

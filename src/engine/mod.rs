@@ -1,6 +1,7 @@
 //! The implementation of each command, independent of flags and output formats.
 
 pub(crate) mod boundary;
+pub(crate) mod edit;
 pub(crate) mod error;
 pub mod lint;
 pub(crate) mod load;

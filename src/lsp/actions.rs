@@ -23,10 +23,7 @@ use crate::{
         source::{Encoding, Source, Span},
         vfs::FileSystem,
     },
-    engine::{
-        lint::{edit::new_errors::new_errors, single_file::SingleFile},
-        notices::NoNotices,
-    },
+    engine::{edit::new_errors::new_errors, lint::single_file::SingleFile, notices::NoNotices},
     input::reader,
     render::check::display::DisplayFinding,
 };

@@ -15,7 +15,7 @@ use crate::{
         text::{join_and, shell_word},
     },
     cli::Terminal,
-    engine::{error::Error, lint::edit::suppressions::take_comments, pass::run::Run},
+    engine::{edit::suppressions::take_comments, error::Error, pass::run::Run},
     workspace::git::unstaged_files,
 };
 

@@ -3,7 +3,6 @@
 
 use std::{io, sync::Arc};
 
-use super::edit::{applied_fixes::report_applied_fixes, fixes};
 use crate::{
     analysis::report::Report,
     base::{
@@ -11,6 +10,7 @@ use crate::{
         vfs::{Disk, FileSystem, Memory},
     },
     engine::{
+        edit::{applied_fixes::report_applied_fixes, fixes},
         error::Error,
         load::{moved_files::verify_pipeline_files, release_notices::report_releases},
         notices::{Detail, NoNotices, Notices},

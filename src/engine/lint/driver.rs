@@ -17,7 +17,6 @@ use super::{
         review::{Comparison, review},
         shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
     },
-    edit::{fixes, suppressions},
 };
 use crate::{
     analysis::{
@@ -31,6 +30,7 @@ use crate::{
         vfs::{Disk, FileSystem},
     },
     engine::{
+        edit::{fixes, suppressions},
         error::Error,
         notices::{NoNotices, Notices},
         pass::{

@@ -17,7 +17,6 @@ pub(crate) mod check;
 pub(crate) mod compare;
 #[cfg(feature = "system")]
 mod driver;
-pub(crate) mod edit;
 pub(crate) mod queries;
 #[cfg(feature = "lsp")]
 pub(crate) mod single_file;

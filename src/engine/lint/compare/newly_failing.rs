@@ -16,8 +16,7 @@ use crate::{
     },
     base::{sort::sorted_unique, source::slash_path},
     engine::{
-        lint::edit::shared_lines::needing_baseline, pass::run::Run, request::lookup::Lookup,
-        window::WindowFits,
+        edit::shared_lines::needing_baseline, pass::run::Run, request::lookup::Lookup, window::WindowFits,
     },
     workspace::{
         git::{display_path_in, repository_root_in},

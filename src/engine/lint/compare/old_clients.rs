@@ -13,7 +13,7 @@ use crate::{
         sort::sorted_unique,
         text::{and_more, join_and},
     },
-    engine::{lint::edit::hidden_findings::HiddenFindings, pass::shared_edits::SHARED_LINE},
+    engine::{edit::hidden_findings::HiddenFindings, pass::shared_edits::SHARED_LINE},
     input::document::ClientIdentity,
 };
 
