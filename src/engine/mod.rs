@@ -1,6 +1,8 @@
 //! The implementation of each command, independent of flags and output formats.
 
 pub(crate) mod boundary;
+#[cfg(feature = "system")]
+pub(crate) mod compare;
 pub(crate) mod edit;
 pub(crate) mod error;
 pub mod lint;

@@ -8,7 +8,7 @@ use super::auto_base::{self, Bases};
 use crate::{
     analysis::suppress::Terms,
     cli::{CliError, Terminal, reading::current_dir},
-    engine::lint::compare::baseline::Baselines,
+    engine::compare::baseline::Baselines,
 };
 
 // Options that hide existing findings.

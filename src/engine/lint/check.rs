@@ -83,7 +83,7 @@ pub struct Check {
     pub diff_base: Option<String>,
     /// The baseline to apply or write.
     #[cfg(feature = "system")]
-    pub baselines: super::compare::baseline::Baselines,
+    pub baselines: crate::engine::compare::baseline::Baselines,
 }
 
 impl Check {

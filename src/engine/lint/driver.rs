@@ -5,19 +5,7 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use super::{
-    check::Check,
-    compare::{
-        base_pass::History,
-        baseline::Coverage,
-        diff_base,
-        layouts::include_base_layout,
-        newly_failing::baseline_step,
-        previous_push,
-        review::{Comparison, review},
-        shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
-    },
-};
+use super::check::Check;
 use crate::{
     analysis::{
         rows::ListedClient,
@@ -30,6 +18,16 @@ use crate::{
         vfs::{Disk, FileSystem},
     },
     engine::{
+        compare::{
+            base_pass::History,
+            baseline::Coverage,
+            diff_base,
+            layouts::include_base_layout,
+            newly_failing::baseline_step,
+            previous_push,
+            review::{Comparison, review},
+            shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
+        },
         edit::{fixes, suppressions},
         error::Error,
         notices::{NoNotices, Notices},

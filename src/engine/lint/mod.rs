@@ -14,8 +14,6 @@
 
 pub(crate) mod check;
 #[cfg(feature = "system")]
-pub(crate) mod compare;
-#[cfg(feature = "system")]
 mod driver;
 pub(crate) mod queries;
 #[cfg(feature = "lsp")]
@@ -24,6 +22,10 @@ pub(crate) mod single_file;
 #[cfg(feature = "system")]
 mod tests;
 
+#[cfg(feature = "system")]
+pub use crate::engine::compare::base_releases::BaseReleases;
+#[cfg(feature = "system")]
+pub use crate::engine::compare::baseline::Baselines;
 pub use crate::engine::error::{Error, describe_io_error, did_you_mean};
 pub use crate::engine::load::reading::Reading;
 pub use crate::engine::load::release_notices::note_releases;
@@ -41,7 +43,3 @@ pub use crate::engine::request::scope::{Overrides, Scope};
 pub use crate::engine::request::task::Task;
 pub use crate::engine::rules::context::Context;
 pub use check::{Check, lint, lint_all};
-#[cfg(feature = "system")]
-pub use compare::base_releases::BaseReleases;
-#[cfg(feature = "system")]
-pub use compare::baseline::Baselines;

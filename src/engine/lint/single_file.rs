@@ -5,11 +5,12 @@ use std::{
     sync::Arc,
 };
 
-use super::{check::Check, compare::baseline::Baselines};
+use super::check::Check;
 use crate::{
     analysis::report::Report,
     base::vfs::FileSystem,
     engine::{
+        compare::baseline::Baselines,
         error::Error,
         load::reading::load_requested,
         notices::{NoNotices, Notices},

@@ -1,7 +1,7 @@
 //! Determines the current and the target release of each file.
 
 #[cfg(feature = "system")]
-use crate::engine::{lint::compare::base_releases::BaseReleases, request::scope::Scope};
+use crate::engine::{compare::base_releases::BaseReleases, request::scope::Scope};
 use crate::{
     base::version::{Family, Version},
     engine::{

@@ -15,8 +15,8 @@ use crate::{
         vfs::Disk,
     },
     engine::{
+        compare::baseline::{Baselines, Coverage},
         error::Error,
-        lint::compare::baseline::{Baselines, Coverage},
         notices::{NoNotices, Notices, Progress},
         pass::run::Pass,
         request::{brokers::Brokers, file_request::FileRequest, options::RunOptions, scope::Scope},

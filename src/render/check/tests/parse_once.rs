@@ -5,7 +5,8 @@ use std::{collections::BTreeMap, fs, io};
 use crate::{
     analysis::fix::FixLevel,
     engine::{
-        lint::{check::Check, compare::baseline::Baselines},
+        compare::baseline::Baselines,
+        lint::check::Check,
         notices::NoNotices,
         pass::fixed_file::FixOptions,
         request::{brokers::Brokers, scope::Scope},

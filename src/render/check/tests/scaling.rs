@@ -13,7 +13,8 @@ use crate::{
         source::{Source, steps},
     },
     engine::{
-        lint::{check::Check, compare::baseline::Baselines},
+        compare::baseline::Baselines,
+        lint::check::Check,
         notices::NoNotices,
         pass::{fixed_file::FixOptions, run::Run},
         request::{options::RunOptions, scope::Scope},

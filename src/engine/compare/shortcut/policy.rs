@@ -7,7 +7,7 @@ use super::text_search::matching_files;
 use crate::{
     analysis::{finding::Severity, suppress::may_have_ended_comment},
     engine::{
-        lint::compare::{baseline::Baselines, gate_notices::disabled_requirement_rules},
+        compare::{baseline::Baselines, gate_notices::disabled_requirement_rules},
         notices::NoNotices,
         request::file_request::FileRequest,
     },

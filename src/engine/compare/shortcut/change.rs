@@ -7,7 +7,7 @@ use crate::{
         sort::sorted_unique,
         vfs::{FileKind, FileSystem},
     },
-    engine::lint::compare::base_pass::{History, is_document},
+    engine::compare::base_pass::{History, is_document},
     input::layout::SourceSet,
 };
 

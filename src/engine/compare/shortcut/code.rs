@@ -8,7 +8,7 @@ use super::{change::ChangedContents, policy::Policy, text_search::matching_files
 use crate::{
     analysis::suppress::may_have_comment,
     base::source::{Source, file_name},
-    engine::{lint::compare::weaker_lines::delivery_values, request::file_request::FileRequest},
+    engine::{compare::weaker_lines::delivery_values, request::file_request::FileRequest},
     input::{
         assembly::Files,
         code::{ChangedSource, files_of_unconnected_modules},
