@@ -16,7 +16,7 @@ use crate::{
         text::pluralize,
     },
     engine::{
-        lint::queries::audit::Audit,
+        check::queries::audit::Audit,
         notices::Notices,
         request::{
             options::{Purpose, RunOptions},

@@ -1,6 +1,7 @@
 //! The implementation of each command, independent of flags and output formats.
 
 pub(crate) mod boundary;
+pub(crate) mod check;
 #[cfg(feature = "system")]
 pub(crate) mod compare;
 pub(crate) mod edit;

@@ -23,7 +23,7 @@ use crate::{
         source::{Encoding, Source, Span},
         vfs::FileSystem,
     },
-    engine::{edit::new_errors::new_errors, lint::single_file::SingleFile, notices::NoNotices},
+    engine::{check::single_file::SingleFile, edit::new_errors::new_errors, notices::NoNotices},
     input::reader,
     render::check::display::DisplayFinding,
 };

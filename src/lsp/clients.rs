@@ -9,7 +9,7 @@ use crate::{
         vfs::{DirEntry, FileKind, FileSystem, Memory},
     },
     engine::{
-        lint::single_file::SingleFile,
+        check::single_file::SingleFile,
         notices::NoNotices,
         request::{
             applied::{FileSettings, ReleaseSelection},

@@ -21,7 +21,7 @@ use crate::{
         source::{Source, Span, escaped},
         vfs::{FileSystem, Recording},
     },
-    engine::{error::Error, lint::single_file::SingleFile, notices::Notices},
+    engine::{check::single_file::SingleFile, error::Error, notices::Notices},
     render::check::display::{self, DisplayFinding},
     workspace::project,
 };

@@ -12,7 +12,8 @@ use crate::{
     analysis::rule::rule,
     base::{source::Source, version::Family, vfs::Memory},
     engine::{
-        lint::{self, check::Check},
+        check::entry::Check,
+        lint,
         load::reading::Reading,
         notices::NoNotices,
         request::{

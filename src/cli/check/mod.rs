@@ -32,7 +32,7 @@ use crate::{
     },
     base::text::pluralize,
     engine::{
-        lint::check::Check,
+        check::entry::Check,
         notices::{Detail, Notices},
         pass::run::Run,
         request::{

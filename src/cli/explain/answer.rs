@@ -11,7 +11,7 @@ use crate::{
     base::rule_id,
     cli::{CliError, Status, Terminal, reading::build_scope},
     engine::{
-        lint::{check::Check, queries::inspection::inspect_clients},
+        check::{entry::Check, queries::inspection::inspect_clients},
         notices::Notices,
         request::{options::RunOptions, scope::Overrides},
     },

@@ -9,7 +9,7 @@ use crate::{
     },
     base::sort::sorted_unique,
     cli::{CliError, Terminal, reading::build_scope},
-    engine::{lint::queries::inspection::inspect_clients, request::scope::Overrides},
+    engine::{check::queries::inspection::inspect_clients, request::scope::Overrides},
     input::{client::Effect, layout::is_source_code},
     kafka::DeliveryGuarantee,
     model::resolve::ResolvedClient,

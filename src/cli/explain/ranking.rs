@@ -134,7 +134,7 @@ mod tests {
     fn every_name_that_the_reports_use_is_found() {
         use crate::{
             analysis::finding::Outcome,
-            engine::{lint::queries::compliance::PolicyStatus, simulate::Fault},
+            engine::{check::queries::compliance::PolicyStatus, simulate::Fault},
             kafka::{DeliveryGuarantee, Role},
         };
         let statuses = [

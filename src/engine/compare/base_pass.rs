@@ -44,7 +44,7 @@ pub(crate) struct BasePass {
     /// client is the client's current path.
     pub(crate) pass: Pass,
     /// Maps old paths to current ones, both relative to the repository's root.
-    pub(super) renames: BTreeMap<String, String>,
+    pub(in crate::engine) renames: BTreeMap<String, String>,
     /// The absolute paths of the files and directories that may differ from the commit.
     pub(super) changed: Vec<PathBuf>,
     /// The repository's root, for both reports.

@@ -23,10 +23,10 @@ use crate::{
 type Pair = ([usize; 2], PairedBy);
 
 /// How the clients of an earlier revision correspond to those of a later one.
-pub(super) struct Pairing<'a> {
+pub(in crate::engine) struct Pairing<'a> {
     /// Each old row with each current row that takes its place.
     pub(super) pairs: Vec<[&'a ListedClient; 2]>,
-    pub(super) splits: Splits,
+    pub(in crate::engine) splits: Splits,
 }
 
 impl<'a> Pairing<'a> {
@@ -39,7 +39,7 @@ impl<'a> Pairing<'a> {
 }
 
 /// Pairs the rows of two revisions. `before` must use the current paths. Tests are paired only with tests.
-pub(super) fn pair_revisions<'a>(
+pub(in crate::engine) fn pair_revisions<'a>(
     before: &'a [ListedClient],
     now: &'a [ListedClient],
     renames: &BTreeMap<String, String>,

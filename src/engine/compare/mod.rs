@@ -65,7 +65,7 @@ mod blame;
 mod changed_files;
 mod changed_lines;
 mod changes;
-mod client_pairs;
+pub(super) mod client_pairs;
 mod connection_changes;
 mod deleted_logins;
 pub(super) mod diff_base;
@@ -98,8 +98,6 @@ mod shared_ids;
 pub(super) mod shortcut;
 mod split_files;
 mod succession;
-#[cfg(test)]
-mod tests;
 mod uncompared_files;
 mod value_changes;
 mod verdict;

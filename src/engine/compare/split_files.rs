@@ -25,7 +25,7 @@ use crate::{
 
 /// The evidence that a new file continues a deleted one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Reason {
+pub(in crate::engine) enum Reason {
     /// Its client has the same role and id.
     SameId,
     /// The paths are equal, apart from a further stage.
@@ -38,11 +38,11 @@ pub(super) enum Reason {
 
 /// How a new file succeeds a deleted one.
 #[derive(Clone)]
-pub(super) struct Successor {
-    pub(super) original: String,
+pub(in crate::engine) struct Successor {
+    pub(in crate::engine) original: String,
     /// Only a successor for a stage before production may be weaker.
-    pub(super) stage: Stage,
-    pub(super) reason: Reason,
+    pub(in crate::engine) stage: Stage,
+    pub(in crate::engine) reason: Reason,
 }
 
 /// The old row that a new one continues.
@@ -50,10 +50,10 @@ type Origin<'a> = (&'a ListedClient, Reason);
 
 /// The files that a change splits, merges or moves. Files are named as in the reports.
 #[derive(Clone, Default)]
-pub(super) struct Splits {
+pub(in crate::engine) struct Splits {
     ids: SharedIds,
     /// The successions of each new file.
-    pub(super) successors: BTreeMap<String, Vec<Successor>>,
+    pub(in crate::engine) successors: BTreeMap<String, Vec<Successor>>,
     /// The copies that may run in production, by the old path of their file.
     production_copies: HashMap<String, Vec<String>>,
 }

@@ -12,16 +12,7 @@
 //! `check` has the library's entry points. The command of that name enters at `driver`, which runs the steps in order.
 //! `queries` runs the steps for the other commands.
 
-pub(crate) mod check;
-#[cfg(feature = "system")]
-mod driver;
-pub(crate) mod queries;
-#[cfg(feature = "lsp")]
-pub(crate) mod single_file;
-#[cfg(test)]
-#[cfg(feature = "system")]
-mod tests;
-
+pub use crate::engine::check::entry::{Check, lint, lint_all};
 #[cfg(feature = "system")]
 pub use crate::engine::compare::base_releases::BaseReleases;
 #[cfg(feature = "system")]
@@ -42,4 +33,3 @@ pub use crate::engine::request::release_spec::ReleaseSpec;
 pub use crate::engine::request::scope::{Overrides, Scope};
 pub use crate::engine::request::task::Task;
 pub use crate::engine::rules::context::Context;
-pub use check::{Check, lint, lint_all};

@@ -5,8 +5,8 @@ use crate::{
     analysis::report::Report,
     base::{rule_id, source::Source},
     engine::{
+        check::entry::check_with_overlay,
         error::Error,
-        lint::check::check_with_overlay,
         request::scope::{Overrides, Scope},
     },
 };

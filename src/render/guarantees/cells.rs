@@ -3,7 +3,7 @@
 use crate::{
     analysis::rows::ListedClient,
     base::{sort::group_by_key, version::VersionSet},
-    engine::lint::queries::compliance::PolicyStatus,
+    engine::check::queries::compliance::PolicyStatus,
     kafka::DeliveryGuarantee,
 };
 

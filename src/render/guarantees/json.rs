@@ -9,7 +9,7 @@ use super::{
     cells::library_and_release,
     model::{ClientReport, PolicyFinding, Row},
 };
-use crate::{engine::lint::queries::compliance::PolicyStatus, kafka::Role};
+use crate::{engine::check::queries::compliance::PolicyStatus, kafka::Role};
 
 /// The output of `ackward guarantees --format json`. Later versions may add fields.
 #[derive(Serialize, JsonSchema)]

@@ -16,7 +16,7 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         text::{pluralize, yes_no_unknown},
     },
-    engine::lint::queries::{
+    engine::check::queries::{
         audit::Audit,
         compliance::{PolicyStatus, Standing},
     },

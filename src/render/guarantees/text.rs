@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     base::{sort::sorted_unique, source::escaped, stage::production_first, text::and_more},
-    engine::lint::queries::compliance::PolicyStatus,
+    engine::check::queries::compliance::PolicyStatus,
     input::document::Gap,
     kafka::DeliveryGuarantee,
     render::TextStyle,

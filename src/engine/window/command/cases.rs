@@ -7,7 +7,7 @@ use crate::{
     analysis::rows::ListedClient,
     base::source::{file_name, normalize_path},
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         notices::{NoNotices, Notices},
         window::{CheckedWindow, Query, SizedClient, Sizer, SizingError},
     },

@@ -10,7 +10,7 @@ use crate::{
         source::Source,
     },
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         notices::NoNotices,
         window::{
             CheckedWindow, EditPlan, EditedFiles, Participant, Planner, Query, Selection, SizedClient,

@@ -6,7 +6,7 @@ use super::{cases::WindowCase, options::Sizing};
 use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         notices::{NoNotices, Notices},
         request::{files::InputSource, release_spec::ReleaseSpec},
         window::{

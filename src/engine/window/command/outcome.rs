@@ -4,7 +4,7 @@ use super::Sizing;
 use crate::{
     analysis::{finding::Finding, report::SecretsCache},
     base::rule_id,
-    engine::{error::Error, lint::check::Check, notices::NoNotices, request::scope::Scope},
+    engine::{check::entry::Check, error::Error, notices::NoNotices, request::scope::Scope},
     txn_window::millis::Millis,
 };
 

@@ -8,7 +8,7 @@ use super::{cases::WindowCase, options::Sizing};
 use crate::{
     base::{sort::sorted_unique, source::normalize_path},
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         window::{Participant, ParticipantKey, Query, SizingError},
     },
     input::client::{Client, Override},

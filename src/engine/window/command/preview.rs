@@ -10,8 +10,8 @@ use crate::{
     },
     base::{rule_id, sort::sorted_unique, source::Source},
     engine::{
+        check::entry::check_with_overlay,
         edit::new_errors::new_findings,
-        lint::check::check_with_overlay,
         window::{Query, SizingError},
     },
     txn_window::note::Note,

@@ -6,7 +6,7 @@ use super::{cases::WindowCase, named_files::first_client, options::Sizing};
 use crate::{
     base::text::join_and,
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         load::release_notices::note_releases,
         notices::{NoNotices, Notices},
         window::{

@@ -10,7 +10,7 @@ use crate::{
         version::{Version, VersionSet},
     },
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         load::release_notices::note_releases,
         notices::Notices,
         request::brokers::Brokers,

@@ -10,7 +10,7 @@ use super::options::Sizing;
 use crate::{
     base::{sort::sorted_unique, vfs::Disk},
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         load::reading::load_clients,
         notices::NoNotices,
         request::{files, ignore_rules::is_ignored_by_git},

@@ -4,7 +4,7 @@ use super::options::Sizing;
 use crate::{
     analysis::rows::ListedClient,
     engine::{
-        lint::queries::listing::Listing,
+        check::queries::listing::Listing,
         notices::NoNotices,
         request::{brokers::Brokers, scope::Scope},
         window::{Overview, SizingError},

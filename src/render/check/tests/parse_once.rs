@@ -5,8 +5,8 @@ use std::{collections::BTreeMap, fs, io};
 use crate::{
     analysis::fix::FixLevel,
     engine::{
+        check::entry::Check,
         compare::baseline::Baselines,
-        lint::check::Check,
         notices::NoNotices,
         pass::fixed_file::FixOptions,
         request::{brokers::Brokers, scope::Scope},

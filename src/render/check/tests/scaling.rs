@@ -13,8 +13,8 @@ use crate::{
         source::{Source, steps},
     },
     engine::{
+        check::entry::Check,
         compare::baseline::Baselines,
-        lint::check::Check,
         notices::NoNotices,
         pass::{fixed_file::FixOptions, run::Run},
         request::{options::RunOptions, scope::Scope},

@@ -5,11 +5,11 @@ use std::{
     sync::Arc,
 };
 
-use super::check::Check;
 use crate::{
     analysis::report::Report,
     base::vfs::FileSystem,
     engine::{
+        check::entry::Check,
         compare::baseline::Baselines,
         error::Error,
         load::reading::load_requested,

@@ -5,7 +5,6 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use super::check::Check;
 use crate::{
     analysis::{
         rows::ListedClient,
@@ -18,6 +17,7 @@ use crate::{
         vfs::{Disk, FileSystem},
     },
     engine::{
+        check::entry::Check,
         compare::{
             base_pass::History,
             baseline::Coverage,
@@ -103,7 +103,7 @@ impl Check {
         is_silent(&run, messages).then_some(run)
     }
 
-    pub(super) fn run_request(
+    pub(in crate::engine) fn run_request(
         &self,
         mut request: FileRequest,
         notices: &mut dyn Notices,

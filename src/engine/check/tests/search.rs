@@ -5,13 +5,13 @@ use std::{fs, path::Path, sync::Arc};
 
 use serde::Deserialize;
 
-use super::check::Check;
 use crate::{
     base::{
         sample::{assert_recorded, is_sampled},
         vfs::Disk,
     },
     engine::{
+        check::entry::Check,
         load::inventory::Inventory,
         notices::NoNotices,
         request::{file_request::FileRequest, scope::Scope},

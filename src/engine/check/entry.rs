@@ -102,7 +102,7 @@ impl Check {
     }
 
     #[cfg(not(feature = "system"))]
-    pub(super) fn run_request(
+    pub(in crate::engine) fn run_request(
         &self,
         mut request: FileRequest,
         notices: &mut dyn Notices,
@@ -114,7 +114,7 @@ impl Check {
     }
 
     /// Checks the files as they are, before any fix.
-    pub(super) fn first_pass(
+    pub(in crate::engine) fn first_pass(
         &self,
         request: &FileRequest,
         notices: &mut dyn Notices,
@@ -126,7 +126,12 @@ impl Check {
     }
 
     /// Emits the notes about releases, and returns the result of the last pass.
-    pub(super) fn finish(&self, pass: Pass, request: &FileRequest, notices: &mut dyn Notices) -> Run {
+    pub(in crate::engine) fn finish(
+        &self,
+        pass: Pass,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Run {
         pass.run.differences.emit_notes(notices);
         emit_release_notes(&pass, request.lookup.options(), notices);
 
@@ -142,7 +147,7 @@ impl Check {
     }
 
     /// Applies the fixes of the findings that `pass` reports. If they are written, the result describes the fixed files.
-    pub(super) fn fix(
+    pub(in crate::engine) fn fix(
         &self,
         mut pass: Pass,
         request: &mut FileRequest,

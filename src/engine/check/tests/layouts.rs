@@ -3,7 +3,6 @@
 
 use std::{fmt::Write as _, fs, path::Path, process::Command, sync::Arc};
 
-use super::{base_pass::History, client_pairs::pair_revisions};
 use crate::{
     analysis::finding::Severity,
     base::{
@@ -12,7 +11,8 @@ use crate::{
         vfs::Disk,
     },
     engine::{
-        lint::check::Check,
+        check::entry::Check,
+        compare::{base_pass::History, client_pairs::pair_revisions},
         notices::NoNotices,
         request::{file_request::FileRequest, options::RunOptions, scope::Scope},
     },
