@@ -51,6 +51,7 @@ pub mod cli;
 mod engine;
 mod input;
 pub mod kafka;
+pub mod lint;
 #[cfg(feature = "lsp")]
 mod lsp;
 mod model;
@@ -63,7 +64,6 @@ mod workspace;
 
 pub use analysis::{finding, fix, report};
 pub use base::{source, version, vfs};
-pub use engine::lint;
 pub use input::{client, document};
 pub use model::effective;
 

@@ -6,7 +6,6 @@ pub(crate) mod check;
 pub(crate) mod compare;
 pub(crate) mod edit;
 pub(crate) mod error;
-pub mod lint;
 pub(crate) mod load;
 pub(crate) mod notices;
 mod parallel;
