@@ -22,7 +22,7 @@ use crate::{
             options::{Purpose, RunOptions},
             scope::Scope,
         },
-        window::command::client_windows,
+        txn_window::client_windows,
     },
     input::client::EvidenceLevel,
     kafka::DeliveryGuarantee,

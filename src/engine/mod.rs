@@ -13,5 +13,7 @@ pub(crate) mod pass;
 pub(crate) mod request;
 pub(crate) mod rules;
 pub mod simulate;
+#[cfg(feature = "system")]
+pub(crate) mod txn_window;
 pub mod upgrade;
 pub(crate) mod window;

@@ -11,7 +11,7 @@ use crate::{
     cli::CliError,
     engine::{
         notices::NoNotices,
-        window::command::{PossibleInput, Query, Sizing},
+        txn_window::{PossibleInput, Query, Sizing},
     },
     kafka::Role,
     txn_window::{driver::Driver, inputs::InputName, sources::Origin},

@@ -12,12 +12,12 @@ use clap::{
 use strum::{EnumMessage, VariantArray};
 
 use crate::{
-    cli::report_file::is_stdout,
     cli::{
         check::BrokerArgs,
         reading::{ProjectArgs, ReleaseArgs},
+        report_file::is_stdout,
     },
-    engine::window::command::{CaseOptions, PlanOptions},
+    engine::txn_window::{CaseOptions, PlanOptions},
     txn_window::{
         driver::Driver,
         headroom::{Headroom, parse_headroom},

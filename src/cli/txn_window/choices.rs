@@ -3,7 +3,7 @@
 use super::{answers::Answers, solve::query_error, terminal_input::Prompter};
 use crate::{
     cli::{CliError, Terminal},
-    engine::window::command::{Query, takes_precedence},
+    engine::txn_window::{Query, takes_precedence},
     kafka::key,
     render::{
         escaped,

@@ -13,7 +13,7 @@ use crate::{
     cli::CliError,
     engine::{
         notices::Notices,
-        window::command::{CheckedWindow, Preview, Query, WindowStatus},
+        txn_window::{CheckedWindow, Preview, Query, WindowStatus},
     },
     render::{
         join_and,

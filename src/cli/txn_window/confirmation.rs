@@ -13,7 +13,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         notices::Notices,
-        window::command::{Plan, Risk},
+        txn_window::{Plan, Risk},
     },
     render::txn_window::{
         plan::{self, PlanView, SettingChange},

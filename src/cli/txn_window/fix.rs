@@ -6,7 +6,7 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         notices::{NoNotices, Notices},
-        window::command::{CheckedWindow, Plan, Sizing, WindowCase},
+        txn_window::{CheckedWindow, Plan, Sizing, WindowCase},
     },
     render::escaped,
 };

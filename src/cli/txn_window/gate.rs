@@ -9,7 +9,7 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         notices::Notices,
-        window::command::{Cases, CheckedWindow, Query, Sizing, Target, WindowCase, WindowStatus},
+        txn_window::{Cases, CheckedWindow, Query, Sizing, Target, WindowCase, WindowStatus},
     },
     render::{escaped, join_and, pluralize, txn_window::overview},
 };

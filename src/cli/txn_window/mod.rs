@@ -33,7 +33,7 @@ use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     engine::{
         notices::Notices,
-        window::command::{CaseOptions, Cases, CheckedWindow, Sizing, WindowCase, WindowStatus},
+        txn_window::{CaseOptions, Cases, CheckedWindow, Sizing, WindowCase, WindowStatus},
     },
     render::txn_window::{exactly_once, overview},
 };

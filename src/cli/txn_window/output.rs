@@ -22,7 +22,7 @@ use crate::{
         notices::Notices,
         pass::fixed_file::replace,
         request::files,
-        window::command::{CheckedWindow, LimitEdit, Overview, Plan, Risk, Sizing, WindowCase},
+        txn_window::{CheckedWindow, LimitEdit, Overview, Plan, Risk, Sizing, WindowCase},
     },
     input::reader,
     render::{

@@ -2,7 +2,7 @@
 
 use crate::{
     base::version::Family,
-    engine::window::command::Query,
+    engine::txn_window::Query,
     kafka::{Role, key},
     txn_window::{
         advice::{Advice, Solution},

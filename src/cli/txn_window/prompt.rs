@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     cli::{CliError, Terminal},
-    engine::window::command::Query,
+    engine::txn_window::Query,
     render::txn_window::{messages, text},
     txn_window::{
         advice::Solution,

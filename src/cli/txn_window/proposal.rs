@@ -6,7 +6,7 @@ use super::{answers::Answers, output, save, solve::query_error};
 use crate::{
     base::source::Source,
     cli::{CliError, Status, Terminal},
-    engine::window::command::{CheckedWindow, EditedFiles, Plan, PlanOptions, Preview, SaveOutcome},
+    engine::txn_window::{CheckedWindow, EditedFiles, Plan, PlanOptions, Preview, SaveOutcome},
     render::txn_window::plan::LineToPaste,
     txn_window::{
         advice::{Advice, Solution},

@@ -17,7 +17,7 @@ use crate::{
     cli::CliError,
     engine::{
         notices::NoNotices,
-        window::command::{CaseOptions, Plan, PlanOptions, SaveOutcome, WindowCase},
+        txn_window::{CaseOptions, Plan, PlanOptions, SaveOutcome, WindowCase},
     },
     render::txn_window::command::command,
     txn_window::{inputs::InputName, sources::Origin},

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::args::{WindowArgs, WindowFormat};
-use crate::engine::window::command::{Query, Target, WindowStatus};
+use crate::engine::txn_window::{Query, Target, WindowStatus};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reports {

@@ -12,7 +12,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         notices::Notices,
-        window::command::{
+        txn_window::{
             CheckedWindow, Failure, Query, SaveOutcome, SavedPipeline, Sizing, WindowCase, takes_precedence,
         },
     },

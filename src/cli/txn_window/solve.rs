@@ -3,7 +3,7 @@
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
     cli::CliError,
-    engine::window::command::{CheckedWindow, EditPlan, Query, SizingError},
+    engine::txn_window::{CheckedWindow, EditPlan, Query, SizingError},
     txn_window::{
         advice::Solution,
         answer::{Answer, SolveError},

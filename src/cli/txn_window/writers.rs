@@ -7,7 +7,7 @@ use super::{
 use crate::{
     analysis::rows::ListedClient,
     cli::{CliError, Status, Terminal},
-    engine::window::command::{Overview, Query, Sizing, WindowCase},
+    engine::txn_window::{Overview, Query, Sizing, WindowCase},
     render::txn_window::overview,
 };
 

@@ -3,7 +3,7 @@
 pub(crate) mod applied;
 pub(crate) mod brokers;
 mod deciding_files;
-pub(super) mod documents;
+pub(crate) mod documents;
 pub(in crate::engine) mod file_request;
 pub mod files;
 pub(crate) mod ignore_rules;

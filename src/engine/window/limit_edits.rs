@@ -166,7 +166,7 @@ impl<'a> SizedClients<'a> {
 
 /// Returns an edit for each file whose limits can all be raised for the `windows`. They follow the edits of the timeout.
 /// A line also gets a value that is enough for the `saved` windows which use it.
-pub(super) fn find(
+pub(crate) fn find(
     sizer: &Sizer<'_>,
     windows: &[&CheckedWindow<'_>],
     saved: &[&CheckedWindow<'_>],

@@ -8,9 +8,7 @@ mod broker_maximum;
 pub(crate) mod brokers;
 mod check;
 mod code_edits;
-#[cfg(feature = "system")]
-pub(crate) mod command;
-mod covered_clients;
+pub(super) mod covered_clients;
 mod edit;
 mod environment_file;
 mod error;
@@ -37,7 +35,7 @@ mod pause_limits;
 mod pipeline;
 mod plan;
 #[cfg(feature = "system")]
-mod possible_inputs;
+pub(super) mod possible_inputs;
 mod problems;
 mod project_brokers;
 mod proved;
@@ -49,7 +47,7 @@ mod reload;
 mod requirements;
 mod risk;
 mod saved;
-mod select;
+pub(super) mod select;
 mod sized_clients;
 mod sizer;
 mod supplied;

@@ -46,7 +46,7 @@ pub(crate) struct Participant {
     /// For a sized client in code, the plain file that takes its new lines, if it loads one.
     pub(super) file_for_new_lines: Option<Source>,
     /// Whether this consumer may be the writer's input, but nobody has named it.
-    pub(super) is_only_possible: bool,
+    pub(crate) is_only_possible: bool,
 }
 
 /// Tells a client's configuration from the others, also after an edit. The branches of one client in code share it.

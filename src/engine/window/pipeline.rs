@@ -96,7 +96,7 @@ impl LocatedPipeline {
         self.pipeline.writers().next().map(|(role, path)| (role, self.absolute(path)))
     }
 
-    pub(super) fn saved_input(&self) -> Option<&InputConsumer> {
+    pub(crate) fn saved_input(&self) -> Option<&InputConsumer> {
         self.pipeline.transaction.as_ref()?.input.as_ref()
     }
 

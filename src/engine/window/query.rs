@@ -55,7 +55,7 @@ pub(crate) struct Query {
     /// The place of code that may replace the writer's timeout, and that the run does not size.
     pub(crate) unsized_code_place: Option<String>,
     /// The lines that may replace the timeout or a limit, in files that the run did not load.
-    pub(super) overrides_elsewhere: Vec<Override>,
+    pub(crate) overrides_elsewhere: Vec<Override>,
     /// The timeout that an edit writes instead of the advised one, because it suits all windows of its line.
     pub(crate) shared_timeout: Option<Millis>,
     /// The evidence that the writer gets the settings of its files.
@@ -152,7 +152,7 @@ impl Query {
     }
 
     /// Returns a line that may replace `key`, in a file that the run did not load.
-    pub(super) fn override_elsewhere(&self, key: KeyId) -> Option<&Override> {
+    pub(crate) fn override_elsewhere(&self, key: KeyId) -> Option<&Override> {
         self.overrides_elsewhere.iter().find(|line| line.key == key.name())
     }
 
@@ -183,7 +183,7 @@ impl Query {
     }
 
     /// Returns the consumers whose offsets the transactions may commit.
-    pub(super) fn consumers(&self) -> impl Iterator<Item = &Participant> {
+    pub(crate) fn consumers(&self) -> impl Iterator<Item = &Participant> {
         self.participants
             .iter()
             .chain(&self.other_consumers)

@@ -62,7 +62,7 @@ impl<'a> Sizer<'a> {
     }
 
     #[cfg(feature = "system")]
-    pub(super) fn with_input(self, input: Option<&'a InputConsumer>) -> Self {
+    pub(crate) fn with_input(self, input: Option<&'a InputConsumer>) -> Self {
         Self { input, ..self }
     }
 

@@ -131,7 +131,7 @@ impl<'a> CheckedWindow<'a> {
     }
 
     /// Whether the timeout fits on every release, once `new` is written. Only then are higher limits of any use.
-    pub(super) fn fits_with(&self, new: Option<Millis>) -> bool {
+    pub(crate) fn fits_with(&self, new: Option<Millis>) -> bool {
         !self.solutions.is_empty() && self.solutions.iter().all(|solution| solution.fits_with(new))
     }
 

@@ -21,7 +21,7 @@ use crate::{
         sort::{group_by_key, sorted_unique},
         text::{join_or, pluralize},
     },
-    engine::{check::queries::compliance::PolicyStatus, window::command::ClientWindow},
+    engine::{check::queries::compliance::PolicyStatus, txn_window::ClientWindow},
     kafka::{DeliveryGuarantee, Role},
     render::check::exceptions::describe_reason,
     workspace::{

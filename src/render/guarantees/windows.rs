@@ -14,7 +14,7 @@ use super::{
 use crate::{
     analysis::finding::Severity,
     base::{sort::sorted_unique, text::join_and},
-    engine::window::command::{ClientWindow, Overview},
+    engine::txn_window::{ClientWindow, Overview},
     kafka::DeliveryGuarantee,
     render::txn_window::{messages, overview},
     txn_window::inputs::InputName,

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     analysis::rows::ListedClient,
-    engine::window::command::{Acceptance, Overview},
+    engine::txn_window::{Acceptance, Overview},
     render::{TextStyle, check::escape_markdown, escaped, join_and},
     txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},
 };

@@ -66,11 +66,11 @@ pub(crate) fn write_for_files(solutions: &[Solution], out: &mut dyn Write) -> io
 /// Writes the overviews of transactional clients as JSON.
 #[cfg(feature = "system")]
 pub(crate) fn write_overviews(
-    overviews: &[crate::engine::window::command::Overview],
+    overviews: &[crate::engine::txn_window::Overview],
     undecided: Vec<String>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    use crate::engine::window::command::{Acceptance, Overview};
+    use crate::engine::txn_window::{Acceptance, Overview};
 
     let client = |overview: &Overview| shape::TxnClientJson {
         path: overview.client.path.clone(),

@@ -24,7 +24,7 @@ mod windows;
 mod tests;
 
 pub(crate) use {
-    super::{
+    crate::engine::window::{
         Acceptance, CheckedWindow, EditPlan, EditedFiles, Overview, Query, Risk, SizingError, WindowStatus,
         limit_edits::LimitEdit, possible_inputs::PossibleInput, takes_precedence,
     },
