@@ -57,12 +57,11 @@ mod lsp;
 mod model;
 #[doc(hidden)]
 pub mod render;
-pub mod txn_window;
 #[cfg(feature = "web")]
 mod web;
 mod workspace;
 
-pub use analysis::{finding, fix, report};
+pub use analysis::{finding, fix, report, txn_window};
 pub use base::{source, version, vfs};
 pub use input::{client, document};
 pub use model::effective;

@@ -8,3 +8,4 @@ pub mod rule;
 pub mod suppress;
 #[cfg(feature = "system")]
 pub(crate) mod symptom;
+pub mod txn_window;

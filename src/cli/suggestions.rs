@@ -8,7 +8,7 @@ use clap::{
 };
 
 use super::check::FormatSpec;
-use crate::{kafka::Role, txn_window::millis::parse_duration, workspace::project::nearest};
+use crate::{analysis::txn_window::millis::parse_duration, kafka::Role, workspace::project::nearest};
 
 /// Maps each flag, with its value if that is fixed, to the names that users try or know from other linters.
 const FLAG_SYNONYMS: &[(&str, &[&str])] = &[

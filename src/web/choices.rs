@@ -4,9 +4,9 @@ use serde::Serialize;
 use strum::VariantArray as _;
 
 use crate::{
+    analysis::txn_window::driver::Driver,
     base::version::{Family, VersionSet},
     kafka::Role,
-    txn_window::driver::Driver,
 };
 
 #[derive(Serialize)]

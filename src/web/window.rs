@@ -7,10 +7,7 @@ use strum::VariantArray as _;
 
 use super::output::capture;
 use crate::{
-    base::version::Version,
-    engine::window::Query,
-    render::txn_window::{json, markdown::markdown, page::WindowView},
-    txn_window::{
+    analysis::txn_window::{
         advice,
         answer::SolveError,
         driver::Driver,
@@ -20,6 +17,9 @@ use crate::{
         request::Request,
         sources::{Origin, Sources},
     },
+    base::version::Version,
+    engine::window::Query,
+    render::txn_window::{json, markdown::markdown, page::WindowView},
 };
 
 /// A string for each form field, keyed by flag name.

@@ -6,7 +6,10 @@ use strum::VariantArray as _;
 
 use super::{args::WindowArgs, prompt, solve::apply_vary_and_save, terminal_input::Prompter};
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::{
+        rows::ListedClient,
+        txn_window::{driver::Driver, inputs::InputName, sources::Origin},
+    },
     base::source::normalize_path,
     cli::CliError,
     engine::{
@@ -14,7 +17,6 @@ use crate::{
         txn_window::{PossibleInput, Query, Sizing},
     },
     kafka::Role,
-    txn_window::{driver::Driver, inputs::InputName, sources::Origin},
     workspace::{git::display_path, project::pipeline::InputConsumer},
 };
 

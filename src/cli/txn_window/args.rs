@@ -12,13 +12,7 @@ use clap::{
 use strum::{EnumMessage, VariantArray};
 
 use crate::{
-    cli::{
-        check::BrokerArgs,
-        reading::{ProjectArgs, ReleaseArgs},
-        report_file::is_stdout,
-    },
-    engine::txn_window::{CaseOptions, PlanOptions},
-    txn_window::{
+    analysis::txn_window::{
         driver::Driver,
         headroom::{Headroom, parse_headroom},
         inputs::InputName,
@@ -26,6 +20,12 @@ use crate::{
         millis::{ParsedDuration, parse_duration},
         vary::{Range, parse_range},
     },
+    cli::{
+        check::BrokerArgs,
+        reading::{ProjectArgs, ReleaseArgs},
+        report_file::is_stdout,
+    },
+    engine::txn_window::{CaseOptions, PlanOptions},
     workspace::project::pipeline::{BrokerSettingValue, Duration, Factor, Pipeline, Transaction},
 };
 

@@ -2,14 +2,7 @@
 
 use super::{answers::Answers, solve::query_error, terminal_input::Prompter};
 use crate::{
-    cli::{CliError, Terminal},
-    engine::txn_window::{Query, takes_precedence},
-    kafka::key,
-    render::{
-        escaped,
-        txn_window::{plan, text},
-    },
-    txn_window::{
+    analysis::txn_window::{
         advice::{Advice, Solution},
         answer::Answer,
         inputs::InputName,
@@ -18,6 +11,13 @@ use crate::{
         quantity::Quantity,
         remedy::Remedy,
         sources::{Candidate, Origin},
+    },
+    cli::{CliError, Terminal},
+    engine::txn_window::{Query, takes_precedence},
+    kafka::key,
+    render::{
+        escaped,
+        txn_window::{plan, text},
     },
 };
 

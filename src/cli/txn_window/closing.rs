@@ -9,6 +9,7 @@ use super::{
     terminal_input::Prompter,
 };
 use crate::{
+    analysis::txn_window::{assessment::Assessment, interruption::Interruption, millis::Millis, note::Note},
     base::{sort::unique_in_order, source::file_name},
     cli::CliError,
     engine::{
@@ -22,7 +23,6 @@ use crate::{
             plan::{self, LineToPaste},
         },
     },
-    txn_window::{assessment::Assessment, interruption::Interruption, millis::Millis, note::Note},
 };
 
 /// A client that the window covers.

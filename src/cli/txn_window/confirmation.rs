@@ -8,7 +8,10 @@ use super::{
     terminal_input::Prompter,
 };
 use crate::{
-    analysis::finding::Severity,
+    analysis::{
+        finding::Severity,
+        txn_window::{advice::Solution, millis::Millis, note::Note},
+    },
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
     engine::{
@@ -19,7 +22,6 @@ use crate::{
         plan::{self, PlanView, SettingChange},
         text,
     },
-    txn_window::{advice::Solution, millis::Millis, note::Note},
 };
 
 const HELP: &str = "\"yes\" writes all of the plan. \"no\" writes nothing, except what --fix or --save asks for. \"some\" asks \

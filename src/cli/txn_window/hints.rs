@@ -1,6 +1,6 @@
 //! The dialogue's question for each input, and a hint on where to find its value.
 
-use crate::txn_window::{driver::Driver, inputs::InputName};
+use crate::analysis::txn_window::{driver::Driver, inputs::InputName};
 
 pub(super) fn question(input: InputName, driver: Option<Driver>) -> String {
     let (name, meaning) = match (input, driver) {

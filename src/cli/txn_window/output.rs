@@ -14,6 +14,10 @@ use crate::{
     analysis::{
         fix::{WriteGuard, create_new, finish_writes_on_signal, require_replaceable},
         rows::ListedClient,
+        txn_window::{
+            advice::{Advice, Solution},
+            answer::Answer,
+        },
     },
     base::source::Source,
     cli::{CliError, Status, Terminal, terminal::write_to_file},
@@ -30,10 +34,6 @@ use crate::{
         check::write_patch,
         escaped,
         txn_window::{json, markdown, overview, repeats, svg, text},
-    },
-    txn_window::{
-        advice::{Advice, Solution},
-        answer::Answer,
     },
 };
 

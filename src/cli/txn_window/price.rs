@@ -1,16 +1,16 @@
 //! Says what a plan costs, and what happens without its limits.
 
 use crate::{
-    base::version::Family,
-    engine::txn_window::Query,
-    kafka::{Role, key},
-    txn_window::{
+    analysis::txn_window::{
         advice::{Advice, Solution},
         assessment::Assessment,
         driver::Driver,
         millis::Millis,
         pause::PauseLimit,
     },
+    base::version::Family,
+    engine::txn_window::Query,
+    kafka::{Role, key},
 };
 
 /// Returns the price of the written and the pasted lines, as one paragraph. `written` is the plan's timeout.

@@ -8,10 +8,7 @@ use super::{
     terminal_input::Prompter,
 };
 use crate::{
-    cli::{CliError, Terminal},
-    engine::txn_window::Query,
-    render::txn_window::{messages, text},
-    txn_window::{
+    analysis::txn_window::{
         advice::Solution,
         answer::{Answer, SolveError},
         driver::Driver,
@@ -23,6 +20,9 @@ use crate::{
         request::Request,
         sources::Origin,
     },
+    cli::{CliError, Terminal},
+    engine::txn_window::Query,
+    render::txn_window::{messages, text},
 };
 
 /// The inputs that the menu can change in addition to `InputName::FLOOR`.
@@ -336,8 +336,7 @@ fn describe_changes(before: &Solution, after: &Solution) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::render::txn_window::command::command;
-    use crate::txn_window::testing::example_request;
+    use crate::{analysis::txn_window::testing::example_request, render::txn_window::command::command};
 
     #[test]
     fn printed_command_reproduces_the_inputs() {

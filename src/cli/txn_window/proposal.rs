@@ -4,17 +4,17 @@ use std::slice;
 
 use super::{answers::Answers, output, save, solve::query_error};
 use crate::{
-    base::source::Source,
-    cli::{CliError, Status, Terminal},
-    engine::txn_window::{CheckedWindow, EditedFiles, Plan, PlanOptions, Preview, SaveOutcome},
-    render::txn_window::plan::LineToPaste,
-    txn_window::{
+    analysis::txn_window::{
         advice::{Advice, Solution},
         inputs::InputName,
         note::Note,
         quantity::Quantity,
         sources::Origin,
     },
+    base::source::Source,
+    cli::{CliError, Status, Terminal},
+    engine::txn_window::{CheckedWindow, EditedFiles, Plan, PlanOptions, Preview, SaveOutcome},
+    render::txn_window::plan::LineToPaste,
 };
 
 /// A selection of the plan's three parts.

@@ -10,6 +10,7 @@ use super::{
     proposal::{Parts, Proposal},
 };
 use crate::{
+    analysis::txn_window::{inputs::InputName, sources::Origin},
     base::{
         source::{Source, slash_path},
         text::shell_word,
@@ -20,7 +21,6 @@ use crate::{
         txn_window::{CaseOptions, Plan, PlanOptions, SaveOutcome, WindowCase},
     },
     render::txn_window::command::command,
-    txn_window::{inputs::InputName, sources::Origin},
 };
 
 /// The command that stands for a dialogue.

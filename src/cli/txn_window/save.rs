@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use super::{args::WindowArgs, output::require_own_timeouts};
 use crate::{
+    analysis::txn_window::{advice::Solution, inputs::InputName},
     base::{
         sort::{group_by_key, sorted_unique},
         text::pluralize,
@@ -18,7 +19,6 @@ use crate::{
     },
     kafka::key,
     render::{escaped, join_and},
-    txn_window::{advice::Solution, inputs::InputName},
 };
 
 const NO_CLIENT: &str = "nothing was saved: --save needs the file of a transactional client";

@@ -2,13 +2,13 @@
 
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
-    cli::CliError,
-    engine::txn_window::{CheckedWindow, EditPlan, Query, SizingError},
-    txn_window::{
+    analysis::txn_window::{
         advice::Solution,
         answer::{Answer, SolveError},
         inputs::InputName,
     },
+    cli::CliError,
+    engine::txn_window::{CheckedWindow, EditPlan, Query, SizingError},
 };
 
 /// Adds the ranges of `--vary` to a query. With `--save`, drops the saved values that the flags replace.

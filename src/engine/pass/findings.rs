@@ -17,6 +17,7 @@ use crate::{
     analysis::{
         finding::{ClientId, FileId, Finding, Related},
         rule::{DowngradeReason, Evaluation, Rule, definition::PolicyFlag, retain_findings, rule},
+        txn_window::inputs::BROKER_MAX_KEY,
     },
     base::{rule_id, source::FileSpan},
     engine::{
@@ -42,7 +43,6 @@ use crate::{
         window::{WindowFinding, WindowResults},
     },
     input::client::{EvidenceLevel, Inference},
-    txn_window::inputs::BROKER_MAX_KEY,
 };
 
 /// The results of all rules. The lists have one element for each loaded file.

@@ -13,6 +13,7 @@ use super::{
     walk::with_tracked_files,
 };
 use crate::{
+    analysis::txn_window::keys::PAUSE_KEYS,
     base::{
         sort::sorted_unique,
         source::{FileSpan, Source, Span, file_name},
@@ -25,7 +26,6 @@ use crate::{
         overlays::varying_mention,
     },
     kafka::{KeyId, Role},
-    txn_window::keys::PAUSE_KEYS,
     workspace::build_files::Detector,
 };
 

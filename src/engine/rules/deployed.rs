@@ -20,6 +20,7 @@ use crate::{
         finding::{ClientId, FileId},
         rows::ListedClient,
         rule::BrokerFacts,
+        txn_window::keys::may_affect_window,
     },
     base::sort::{group_by_key, sorted_unique, unique_in_order},
     engine::{
@@ -34,7 +35,6 @@ use crate::{
     },
     input::client::{Client, Host, LayeredClient},
     kafka::Role,
-    txn_window::keys::may_affect_window,
 };
 
 /// A producer or an unreadable client, with the worker and broker settings found in other files.

@@ -14,8 +14,10 @@ use super::{
     setup::{Obstacle, Setup},
 };
 use crate::{
-    base::text::join_and, base::version::Family, kafka::key, model::effective::Acknowledged,
-    txn_window::millis::Millis,
+    analysis::txn_window::millis::Millis,
+    base::{text::join_and, version::Family},
+    kafka::key,
+    model::effective::Acknowledged,
 };
 
 /// The result of one fault for one producer on one release.

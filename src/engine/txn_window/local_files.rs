@@ -4,13 +4,13 @@ use std::path::Path;
 
 use super::options::Sizing;
 use crate::{
+    analysis::txn_window::{driver::Driver, inputs::InputName, quantity::Quantity, sources::Origin},
     base::vfs::Disk,
     engine::{
         request::ignore_rules::is_ignored_by_git,
         window::{Participant, Query, takes_precedence},
     },
     kafka::Role,
-    txn_window::{driver::Driver, inputs::InputName, quantity::Quantity, sources::Origin},
     workspace::git::{display_path, repository_root_in},
 };
 

@@ -2,10 +2,9 @@
 
 use super::Sizing;
 use crate::{
-    analysis::{finding::Finding, report::SecretsCache},
+    analysis::{finding::Finding, report::SecretsCache, txn_window::millis::Millis},
     base::rule_id,
     engine::{check::entry::Check, error::Error, notices::NoNotices, request::scope::Scope},
-    txn_window::millis::Millis,
 };
 
 /// The finding to correct first, among those that fail the check.

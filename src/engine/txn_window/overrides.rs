@@ -6,6 +6,7 @@ use std::{collections::HashMap, path::PathBuf};
 
 use super::{cases::WindowCase, options::Sizing};
 use crate::{
+    analysis::txn_window::{inputs::InputName, note::Note},
     base::{sort::sorted_unique, source::normalize_path},
     engine::{
         check::queries::listing::Listing,
@@ -13,7 +14,6 @@ use crate::{
     },
     input::client::{Client, Override},
     kafka::key,
-    txn_window::{inputs::InputName, note::Note},
     workspace::git::display_path,
 };
 

@@ -7,6 +7,7 @@ use crate::{
     analysis::{
         finding::{Finding, Severity},
         report::{Report, SecretsCache},
+        txn_window::note::Note,
     },
     base::{rule_id, sort::sorted_unique, source::Source},
     engine::{
@@ -14,7 +15,6 @@ use crate::{
         edit::new_errors::new_findings,
         window::{Query, SizingError},
     },
-    txn_window::note::Note,
 };
 
 /// A check of some clients' files. Each method takes new contents for any files, including `ackward.toml`.

@@ -9,12 +9,16 @@ use strum::VariantArray as _;
 
 use super::{config_file::EditedConfig, local_files::LocalFiles, options::Sizing, window_files::WindowFiles};
 use crate::{
-    analysis::fix::lock_directories,
-    base::sort::unique_in_order,
-    base::source::{Source, normalize_path, relative_path, slash_path},
+    analysis::{
+        fix::lock_directories,
+        txn_window::{driver::Driver, inputs::InputName, sources::Origin},
+    },
+    base::{
+        sort::unique_in_order,
+        source::{Source, normalize_path, relative_path, slash_path},
+    },
     engine::window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
     kafka::Role,
-    txn_window::{driver::Driver, inputs::InputName, sources::Origin},
     workspace::{
         git::display_path,
         project::{

@@ -4,7 +4,7 @@ use std::{path::Path, sync::Arc};
 
 use super::options::Sizing;
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::{rows::ListedClient, txn_window::inputs::InputName},
     base::{
         source::normalize_path,
         version::{Version, VersionSet},
@@ -16,7 +16,6 @@ use crate::{
         request::brokers::Brokers,
         window::{LocatedPipeline, Query, Selected, Selection, SizedClient, Sizer, SizingError, select},
     },
-    txn_window::inputs::InputName,
 };
 
 /// The transactional clients found under the requested paths.

@@ -1,13 +1,16 @@
 use super::{CaseOptions, Sizing};
 use crate::{
-    analysis::finding::Severity,
+    analysis::{
+        finding::Severity,
+        txn_window::{
+            answer::Answer, driver::Driver, inputs::InputName, millis::Millis, request::Request,
+            sources::Origin,
+        },
+    },
     base::version::Version,
     engine::{
         notices::NoNotices,
         window::{answer_for, brokers},
-    },
-    txn_window::{
-        answer::Answer, driver::Driver, inputs::InputName, millis::Millis, request::Request, sources::Origin,
     },
     workspace::project::pipeline::{Pipeline, Transaction},
 };

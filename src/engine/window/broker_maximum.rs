@@ -11,6 +11,10 @@ use crate::{
     analysis::{
         finding::{Clause, ClientId, Finding},
         rule::{DowngradeReason, Options, check_client, rule},
+        txn_window::{
+            inputs::{BROKER_MAX_KEY, InputName},
+            keys::window_key,
+        },
     },
     base::rule_id,
     engine::{
@@ -18,10 +22,6 @@ use crate::{
         rules::{context::Context, deployed::DeployedClients, only_broker::sets_transaction_limit},
     },
     input::client::{Client, ExactlyOnceSink},
-    txn_window::{
-        inputs::{BROKER_MAX_KEY, InputName},
-        keys::window_key,
-    },
 };
 
 /// Returns the clients whose maximum the project's broker supplies, each with a finding if its timeout is above it.

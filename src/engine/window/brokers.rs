@@ -2,18 +2,20 @@
 
 use super::{error::SizingError, participant::Participant, pipeline::LocatedPipeline, sizer::Sizer};
 use crate::{
-    analysis::rule::{BrokerFacts, Fact},
+    analysis::{
+        rule::{BrokerFacts, Fact},
+        txn_window::{
+            inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY},
+            millis::Millis,
+            note::Note,
+            request::Request,
+            sources::Origin,
+        },
+    },
     base::version::{Version, release},
     engine::request::brokers::Brokers,
     kafka::{BrokerSetting, Default, Role},
     model::effective::is_placeholder,
-    txn_window::{
-        inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY},
-        millis::Millis,
-        note::Note,
-        request::Request,
-        sources::Origin,
-    },
     workspace::project::pipeline::Pipeline,
 };
 

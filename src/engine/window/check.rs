@@ -26,6 +26,7 @@ use crate::{
     analysis::{
         finding::ClientId,
         rule::{Rule, definition::FileRule},
+        txn_window::{answer::SolveError, inputs::InputName, sources::Origin},
     },
     base::text::join_and,
     engine::{
@@ -47,7 +48,6 @@ use crate::{
         document::{Gap, GapKind},
     },
     kafka::Role,
-    txn_window::{answer::SolveError, inputs::InputName, sources::Origin},
     workspace::{git::display_path_in, project::Pipeline},
 };
 

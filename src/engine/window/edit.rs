@@ -15,14 +15,13 @@ use super::{
     trials::{PossibleEdit, Trials},
 };
 use crate::{
-    analysis::fix::SideEffect,
+    analysis::{fix::SideEffect, txn_window::millis::Millis},
     base::{source::Source, version::Version},
     input::{
         document::{Change, NewEntry},
         reader,
     },
     kafka::{Value, key},
-    txn_window::millis::Millis,
 };
 
 const REFERENCED: &str = "another setting refers to its value and would change too";

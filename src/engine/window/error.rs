@@ -1,10 +1,10 @@
 //! The errors of `txn-window`.
 
 use crate::{
+    analysis::txn_window::{answer::SolveError, latencies::LatencyError},
     base::{source::escaped, text::join_and},
     engine::error::Error,
     kafka::Role,
-    txn_window::{answer::SolveError, latencies::LatencyError},
 };
 
 /// An error that prevents computing a transaction window.

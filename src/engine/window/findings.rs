@@ -12,6 +12,15 @@ use crate::{
             definition::{KeyRef, KeyTest},
             intended_key, rule,
         },
+        txn_window::{
+            answer::Answer,
+            driver::Driver,
+            inputs::{BROKER_MAX_KEY, InputName},
+            keys::{WindowKey, window_key},
+            millis::Millis,
+            note::Note,
+            sources::Origin,
+        },
     },
     base::{
         rule_id,
@@ -22,15 +31,6 @@ use crate::{
     input::reader,
     kafka::{Role, key},
     model::classify::classify_as,
-    txn_window::{
-        answer::Answer,
-        driver::Driver,
-        inputs::{BROKER_MAX_KEY, InputName},
-        keys::{WindowKey, window_key},
-        millis::Millis,
-        note::Note,
-        sources::Origin,
-    },
 };
 
 /// Lints the participants' files, and converts the findings about the transaction window to notes. Each note

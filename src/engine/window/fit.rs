@@ -7,13 +7,13 @@ use std::{
 
 use super::{problems::Problem, query::Query, verdict::CheckedWindow};
 use crate::{
+    analysis::txn_window::{advice::Solution, inputs::InputName, millis::Millis, sources::Origin},
     base::sort::sorted_unique,
     input::{
         client::{LayeredClient, Override},
         document::ClientIdentity,
     },
     kafka::key,
-    txn_window::{advice::Solution, inputs::InputName, millis::Millis, sources::Origin},
 };
 
 #[derive(Default)]

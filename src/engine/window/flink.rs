@@ -2,9 +2,9 @@
 
 use super::{job_limits::known_duration, participant::Participant, query::Query};
 use crate::{
+    analysis::txn_window::{driver::Driver, inputs::InputName, millis::Millis, note::Note},
     input::client::{ExactlyOnceSink, JobLimits, Period},
     kafka::Role,
-    txn_window::{driver::Driver, inputs::InputName, millis::Millis, note::Note},
 };
 
 /// Flink's default for `execution.checkpointing.timeout`.

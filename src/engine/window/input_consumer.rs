@@ -10,13 +10,13 @@ use super::{
     sizer::Sizer,
 };
 use crate::{
+    analysis::txn_window::{driver::Driver, inputs::InputName, note::Note},
     base::version::Version,
     engine::{
         notices::NoNotices,
         rules::{deployed::DeployedClient, offset_pairs::Pairing},
     },
     kafka::Role,
-    txn_window::{driver::Driver, inputs::InputName, note::Note},
     workspace::project::pipeline::InputConsumer,
 };
 

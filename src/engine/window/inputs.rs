@@ -16,18 +16,20 @@ use super::{
     supplied, transactional, values,
 };
 use crate::{
-    analysis::rule::BrokerFacts,
+    analysis::{
+        rule::BrokerFacts,
+        txn_window::{
+            driver::Driver,
+            inputs::InputName,
+            measurements::Measurements,
+            millis::{Millis, group_thousands},
+            note::Note,
+            request::{Request, Sample},
+            sources::Origin,
+        },
+    },
     base::version::{Version, VersionSet},
     engine::{request::files::Input, rules::deployed::DeployedClient},
-    txn_window::{
-        driver::Driver,
-        inputs::InputName,
-        measurements::Measurements,
-        millis::{Millis, group_thousands},
-        note::Note,
-        request::{Request, Sample},
-        sources::Origin,
-    },
     workspace::project::pipeline::{Duration, Transaction},
 };
 

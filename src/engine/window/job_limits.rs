@@ -2,8 +2,7 @@
 
 use super::participant::Participant;
 use crate::{
-    input::client::{ExactlyOnceSink, JobLimits, Period},
-    txn_window::{
+    analysis::txn_window::{
         advice::Solution,
         assessment::Assessment,
         driver::Driver,
@@ -13,6 +12,7 @@ use crate::{
         request::Request,
         sources::Origin,
     },
+    input::client::{ExactlyOnceSink, JobLimits, Period},
 };
 
 fn flink_job_limits(owner: Option<&Participant>) -> Option<&JobLimits> {

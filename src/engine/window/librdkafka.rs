@@ -3,6 +3,7 @@
 
 use super::participant::Participant;
 use crate::{
+    analysis::txn_window::{advice::Advice, answer::Answer, millis::Millis, note::Note, request::Request},
     base::{
         text::join_and,
         version::{Family, Version},
@@ -10,7 +11,6 @@ use crate::{
     input::client::Client,
     kafka::{KeyId, Role, Value, family::property, key},
     model::effective::{Cause, RawSetting, ValueOrigin, resolve},
-    txn_window::{advice::Advice, answer::Answer, millis::Millis, note::Note, request::Request},
 };
 
 /// Sets the timeout key for the client family, and adds notes on how the current and the advised timeout

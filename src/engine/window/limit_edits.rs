@@ -18,6 +18,7 @@ use crate::{
     analysis::{
         finding::{Edit, FileId},
         fix::apply_edits,
+        txn_window::{inputs::InputName, millis::Millis, pause::PauseLimit},
     },
     base::{sort::group_by_key, source::Source},
     input::{
@@ -26,7 +27,6 @@ use crate::{
         reader,
     },
     kafka::{Role, key},
-    txn_window::{inputs::InputName, millis::Millis, pause::PauseLimit},
 };
 
 /// The edits of the limits of a run's windows.

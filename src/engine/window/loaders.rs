@@ -9,10 +9,10 @@ use super::{
     transactional::TransactionUse,
 };
 use crate::{
+    analysis::txn_window::keys::may_affect_input,
     base::version::Version,
     input::client::LayeredClient,
     kafka::{KeyId, Role, key},
-    txn_window::keys::may_affect_input,
 };
 
 /// A participant as one of its loaders runs it, or by itself.

@@ -1,12 +1,14 @@
 //! Describes why `--check` rejects a client's timeout, and what to change.
 
 use crate::{
-    analysis::finding::Severity,
-    base::text::shell_word,
-    txn_window::{
-        advice::Solution, answer::Answer, assessment::TimeoutProblem, inputs::InputName, millis::Millis,
-        sources::Origin, window::Verdict,
+    analysis::{
+        finding::Severity,
+        txn_window::{
+            advice::Solution, answer::Answer, assessment::TimeoutProblem, inputs::InputName, millis::Millis,
+            sources::Origin, window::Verdict,
+        },
     },
+    base::text::shell_word,
 };
 
 /// One reason why `--check` rejects a solution.

@@ -2,9 +2,9 @@
 
 use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
+    analysis::txn_window::advice::Solution,
     input::client::{EvidenceLevel, Override},
     kafka::key,
-    txn_window::advice::Solution,
 };
 
 pub(super) enum Obstacle {

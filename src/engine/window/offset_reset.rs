@@ -4,9 +4,9 @@
 
 use super::{participant::Participant, query::Query};
 use crate::{
+    analysis::txn_window::{driver::Driver, note::Note},
     base::version::Version,
     kafka::{Role, key},
-    txn_window::{driver::Driver, note::Note},
 };
 
 /// Returns a note if an input consumer of a loop leaves `auto.offset.reset` at a default that skips records. A written

@@ -4,11 +4,11 @@
 
 use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
+    analysis::txn_window::{inputs::InputName, note::Note},
     base::source::{Source, normalize_path},
     engine::request::ignore_rules::is_ignored_by_git,
     input::{client::ClientEntry, layout::is_properties},
     kafka::key,
-    txn_window::{inputs::InputName, note::Note},
 };
 
 impl Sizer<'_> {

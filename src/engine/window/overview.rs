@@ -7,8 +7,8 @@ use super::{
     query::Query,
     verdict::{CheckedWindow, WindowStatus},
 };
-use crate::{
-    analysis::rows::ListedClient,
+use crate::analysis::{
+    rows::ListedClient,
     txn_window::{
         advice::Solution,
         answer::SolveError,

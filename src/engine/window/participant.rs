@@ -4,7 +4,7 @@ use std::{cmp::Reverse, sync::Arc};
 
 use super::error::SizingError;
 use crate::{
-    analysis::rule::rejects_override,
+    analysis::{rule::rejects_override, txn_window::millis::Millis},
     base::{
         source::Source,
         version::{Version, VersionSet},
@@ -24,7 +24,6 @@ use crate::{
         classify::{classify, classify_as, classify_client_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
     },
-    txn_window::millis::Millis,
 };
 
 /// A timeout in milliseconds that is above every lower limit which other settings impose.

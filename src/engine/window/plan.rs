@@ -25,10 +25,10 @@ use crate::{
     analysis::{
         finding::{Edit, FileId},
         fix::{apply_edits, spans_conflict},
+        txn_window::millis::Millis,
     },
     base::{sort::sorted_unique, source::Source, text::join_and},
     input::document::Change,
-    txn_window::millis::Millis,
 };
 
 const NO_EDIT: &str = "no edit is known to take effect and to change nothing else; set it yourself";

@@ -2,11 +2,11 @@
 
 use super::{misfit::Misfit, participant::Participant};
 use crate::{
+    analysis::txn_window::{advice::Solution, inputs::InputName, sources::Origin},
     base::{
         sort::unique_in_order,
         text::{join_and, shell_word},
     },
-    txn_window::{advice::Solution, inputs::InputName, sources::Origin},
 };
 
 /// One reason why a window fails.

@@ -7,14 +7,16 @@ use std::{
 
 use super::{participant::Participant, pause_limits::MAX_SESSION_KEY, pipeline::LocatedPipeline};
 use crate::{
-    analysis::rule::{BrokerFacts, Fact},
+    analysis::{
+        rule::{BrokerFacts, Fact},
+        txn_window::{
+            inputs::{BROKER_MAX_KEY, SWEEP_KEY},
+            millis::Millis,
+        },
+    },
     base::{version::Version, vfs::FileKind},
     engine::{request::lookup::Lookup, rules::only_broker::brokers_with_limits},
     kafka::Role,
-    txn_window::{
-        inputs::{BROKER_MAX_KEY, SWEEP_KEY},
-        millis::Millis,
-    },
 };
 
 /// A cache of each project's broker settings, so that a project is searched only once.

@@ -1,8 +1,8 @@
 //! Finds what the known inputs of a window prove, although others are missing.
 
 use super::query::Query;
-use crate::{
-    analysis::finding::Severity,
+use crate::analysis::{
+    finding::Severity,
     txn_window::{
         inputs::{DEFAULT_SWEEP, InputName},
         millis::Millis,

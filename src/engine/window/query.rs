@@ -12,24 +12,23 @@ use super::{
     transactional::TransactionUse,
 };
 use crate::{
-    analysis::rule::BrokerFacts,
-    base::{text::join_and, version::Version},
-    input::client::{EvidenceLevel, Override},
-    kafka::{KeyId, Role},
-};
-use crate::{
-    input::client::Host,
-    txn_window::{
-        advice::{Advice, Solution},
-        answer::{Answer, SolveError},
-        driver::Driver,
-        inputs::InputName,
-        millis::Millis,
-        note::Note,
-        quantity::Quantity,
-        request::Request,
-        sources::{Candidate, Origin},
+    analysis::{
+        rule::BrokerFacts,
+        txn_window::{
+            advice::{Advice, Solution},
+            answer::{Answer, SolveError},
+            driver::Driver,
+            inputs::InputName,
+            millis::Millis,
+            note::Note,
+            quantity::Quantity,
+            request::Request,
+            sources::{Candidate, Origin},
+        },
     },
+    base::{text::join_and, version::Version},
+    input::client::{EvidenceLevel, Host, Override},
+    kafka::{KeyId, Role},
 };
 
 /// A solver request together with the clients and constraints that it was derived from.

@@ -24,6 +24,7 @@ use crate::{
             engine_finding,
             message::Details,
         },
+        txn_window::{advice::Solution, answer::Answer, pause::PauseLimit},
     },
     base::{
         sort::unique_in_order,
@@ -34,7 +35,6 @@ use crate::{
     engine::load::inventory::Inventory,
     input::client::{ClientEntry, ExactlyOnceSink},
     kafka::{DeliveryGuarantee, Role, key},
-    txn_window::{advice::Solution, answer::Answer, pause::PauseLimit},
 };
 
 const DOES_NOT_FIT: FileRule = FileRule::TransactionTimeoutDoesNotFit;

@@ -2,11 +2,13 @@
 
 use super::participant::Participant;
 use crate::{
-    analysis::rows::Requirement,
-    analysis::rule::ValueConstraint,
+    analysis::{
+        rows::Requirement,
+        rule::ValueConstraint,
+        txn_window::{advice::Solution, millis::Millis, note::Note, window::Window},
+    },
     base::text::join_and,
     kafka::key,
-    txn_window::{advice::Solution, millis::Millis, note::Note, window::Window},
 };
 
 /// Adjusts the advised timeout to the nearest value in the window that `[[require]]` allows.

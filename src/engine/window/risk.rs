@@ -1,7 +1,7 @@
 //! The reasons why a new timeout needs `--unsafe-fixes`.
 
 use super::{job_limits, participant::Participant, proved::TimeoutBounds, verdict::CheckedWindow};
-use crate::txn_window::{inputs::InputName, millis::Millis, sources::Origin};
+use crate::analysis::txn_window::{inputs::InputName, millis::Millis, sources::Origin};
 
 /// The more serious risks come first.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]

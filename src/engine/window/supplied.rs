@@ -2,14 +2,16 @@
 
 use super::query::Query;
 use crate::{
-    analysis::rule::BrokerFacts,
-    kafka::Role,
-    txn_window::{
-        inputs::{BROKER_MAX_KEY, DEFAULT_BROKER_MAX, InputName},
-        note::Note,
-        quantity::Quantity,
-        sources::{Candidate, Origin},
+    analysis::{
+        rule::BrokerFacts,
+        txn_window::{
+            inputs::{BROKER_MAX_KEY, DEFAULT_BROKER_MAX, InputName},
+            note::Note,
+            quantity::Quantity,
+            sources::{Candidate, Origin},
+        },
     },
+    kafka::Role,
 };
 
 /// Records the values that the files supply. Each replaces a saved value that would hide it.

@@ -2,11 +2,7 @@
 
 use super::participant::{Participant, timeout_owner};
 use crate::{
-    base::{text::intern, version::Version},
-    input::client::{ClientEntry, Host},
-    kafka::{KeyId, Role, Type, Value, equals_ignoring_case},
-    model::effective::{Certainty, is_placeholder},
-    txn_window::{
+    analysis::txn_window::{
         driver::Driver,
         inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY},
         millis::Millis,
@@ -14,6 +10,10 @@ use crate::{
         request::Request,
         sources::Origin,
     },
+    base::{text::intern, version::Version},
+    input::client::{ClientEntry, Host},
+    kafka::{KeyId, Role, Type, Value, equals_ignoring_case},
+    model::effective::{Certainty, is_placeholder},
 };
 
 const TIMEOUT: &str = "transaction.timeout.ms";

@@ -5,7 +5,7 @@ use super::{
     proved::{ProvedProblem, TimeoutBounds},
     query::Query,
 };
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     advice::{Advice, Solution},
     answer::SolveError,
     millis::Millis,

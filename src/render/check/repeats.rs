@@ -3,8 +3,8 @@
 
 use std::collections::HashMap;
 
-use crate::{
-    analysis::finding::{FileId, Finding},
+use crate::analysis::{
+    finding::{FileId, Finding},
     txn_window::millis::group_thousands,
 };
 

@@ -15,6 +15,7 @@ use crate::{
         report::{NotChecked, Report, ReportedFile},
         rows::{ListedClient, borrowed_rows_to_show},
         rule::definition::PolicyFlag,
+        txn_window::millis::Millis,
     },
     base::{
         rule_id,
@@ -27,7 +28,6 @@ use crate::{
     kafka::Role,
     model::{classify::Kind, effective::Era},
     render::{TextStyle, escaped, guarantees::distinct_clients, join_and, pluralize},
-    txn_window::millis::Millis,
 };
 
 /// The maximum number of releases to list by name. Beyond this, they are counted.

@@ -12,12 +12,11 @@ use super::{
     },
 };
 use crate::{
-    analysis::finding::Severity,
+    analysis::{finding::Severity, txn_window::inputs::InputName},
     base::{sort::sorted_unique, text::join_and},
     engine::txn_window::{ClientWindow, Overview},
     kafka::DeliveryGuarantee,
     render::txn_window::{messages, overview},
-    txn_window::inputs::InputName,
 };
 
 pub(super) fn section(report: &ClientReport, windows: &[ClientWindow]) -> Section {

@@ -7,7 +7,7 @@ use super::{
     line::scale_rounded,
     messages,
 };
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     answer::Answer,
     inputs::InputName,
     millis::Millis,

@@ -1,6 +1,6 @@
 //! Builds the command line that reproduces a `txn-window` result.
 
-use crate::txn_window::{answer::Answer, sources::Origin};
+use crate::analysis::txn_window::{answer::Answer, sources::Origin};
 
 /// Returns the command line that reproduces `answer` without any file.
 pub(crate) fn command(answer: &Answer) -> String {

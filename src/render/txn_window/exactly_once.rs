@@ -4,14 +4,14 @@
 use std::io::{self, Write};
 
 use crate::{
-    render::{TextStyle, write_topic},
-    txn_window::{
+    analysis::txn_window::{
         answer::Answer,
         assessment::Assessment,
         driver::Driver,
         inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, DEFAULT_TIMEOUT},
         millis::Millis,
     },
+    render::{TextStyle, write_topic},
 };
 
 pub(crate) const PAGE: &str = include_str!("exactly-once.txt");
@@ -94,7 +94,7 @@ fn describe_stall_margin(answer: &Answer) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::example_request;
+    use crate::analysis::txn_window::testing::example_request;
 
     fn page(answer: Option<&Answer>) -> String {
         let mut out = Vec::new();

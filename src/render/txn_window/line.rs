@@ -4,7 +4,7 @@
 use anstyle::{AnsiColor, Style};
 
 use super::labels::Label;
-use crate::txn_window::{advice::Advice, answer::Answer, millis::Millis};
+use crate::analysis::txn_window::{advice::Advice, answer::Answer, millis::Millis};
 
 /// The meaning of a point on the number line. If two marks fall on the same column, the greater one is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -263,7 +263,7 @@ fn add_labels(axis: Vec<StyledChar>, labels: &[Label]) -> Vec<Vec<StyledChar>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::{inputs::InputName, testing::solve_example};
+    use crate::analysis::txn_window::{inputs::InputName, testing::solve_example};
 
     fn render_lines(changes: &[(InputName, i64)], width: usize) -> Vec<String> {
         let lines = draw(&solve_example(changes), width);

@@ -9,8 +9,7 @@ use super::{
     table,
 };
 use crate::{
-    render::check::escape_markdown,
-    txn_window::{
+    analysis::txn_window::{
         advice::{Advice, Solution},
         answer::Answer,
         inputs::InputName,
@@ -18,6 +17,7 @@ use crate::{
         note::Note,
         window::{Bound, Verdict},
     },
+    render::check::escape_markdown,
 };
 
 /// Writes the Markdown report for one pipeline.
@@ -299,7 +299,7 @@ fn capitalise(sentence: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::solve_example;
+    use crate::analysis::txn_window::testing::solve_example;
 
     fn render_markdown(changes: &[(InputName, i64)]) -> String {
         let mut out = Vec::new();

@@ -11,10 +11,12 @@ use super::{
     text::{self, Page, Statement},
 };
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::{
+        rows::ListedClient,
+        txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},
+    },
     engine::txn_window::{Acceptance, Overview},
     render::{TextStyle, check::escape_markdown, escaped, join_and},
-    txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},
 };
 
 /// Formats a client's location, followed by its service, name and profile.

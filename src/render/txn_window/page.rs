@@ -11,7 +11,7 @@ use super::{
     summary::{self, SummaryRow},
     text::{Statement, detail_rows},
 };
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     advice::{Advice, Solution},
     answer::Answer,
     assessment::Assessment,

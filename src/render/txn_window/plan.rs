@@ -6,16 +6,16 @@ use anstyle::Style;
 
 use super::{messages, summary, text::Page};
 use crate::{
-    base::sort::unique_in_order,
-    kafka::Role,
-    render::{TextStyle, escaped},
-    txn_window::{
+    analysis::txn_window::{
         advice::{Advice, Solution},
         millis::Millis,
         note::Note,
         pause::PauseLimit,
         window::Verdict,
     },
+    base::sort::unique_in_order,
+    kafka::Role,
+    render::{TextStyle, escaped},
 };
 
 const SAVED_INPUTS: &str = "these inputs, so that the hook checks the window";

@@ -2,8 +2,8 @@
 
 use super::text::{self, TITLE_SEPARATOR};
 use crate::{
+    analysis::txn_window::{advice::Solution, inputs::InputName, sources::Origin},
     render::TextStyle,
-    txn_window::{advice::Solution, inputs::InputName, sources::Origin},
 };
 
 /// A distinct report, with the titles of the clients that get it.

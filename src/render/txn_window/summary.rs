@@ -3,19 +3,23 @@
 use anstyle::AnsiColor;
 
 use super::messages;
-use crate::analysis::finding::Severity;
-use crate::render::escaped;
-use crate::txn_window::{
-    advice::{Advice, Solution},
-    answer::Answer,
-    assessment::{Assessment, TimeoutProblem},
-    headroom::Headroom,
-    inputs::{InputName, Inputs},
-    interruption::Interruption,
-    inverse::Extremes,
-    millis::Millis,
-    sources::Origin,
-    window::{Bound, Verdict, Window},
+use crate::{
+    analysis::{
+        finding::Severity,
+        txn_window::{
+            advice::{Advice, Solution},
+            answer::Answer,
+            assessment::{Assessment, TimeoutProblem},
+            headroom::Headroom,
+            inputs::{InputName, Inputs},
+            interruption::Interruption,
+            inverse::Extremes,
+            millis::Millis,
+            sources::Origin,
+            window::{Bound, Verdict, Window},
+        },
+    },
+    render::escaped,
 };
 
 /// One row of the summary: a result, an optional verdict and the reason.

@@ -16,14 +16,16 @@ use super::{
     messages, summary,
 };
 use crate::{
-    analysis::finding::Severity,
-    render::escape_xml,
-    txn_window::{
-        advice::{Advice, Solution},
-        answer::Answer,
-        millis::Millis,
-        window::Verdict,
+    analysis::{
+        finding::Severity,
+        txn_window::{
+            advice::{Advice, Solution},
+            answer::Answer,
+            millis::Millis,
+            window::Verdict,
+        },
     },
+    render::escape_xml,
 };
 
 /// The number of characters that fit on a line after a statement's name.
@@ -264,7 +266,7 @@ const fn css_class(mark: Mark) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::{
+    use crate::analysis::txn_window::{
         inputs::InputName, sources::Origin, testing::example_request, vary::parse_range,
     };
 

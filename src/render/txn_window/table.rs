@@ -2,7 +2,7 @@
 
 use comfy_table::{CellAlignment, ColumnConstraint, ContentArrangement, LineStyle, Table, TableStyle, Width};
 
-use crate::txn_window::{answer::Answer, millis::Millis, vary::Variation};
+use crate::analysis::txn_window::{answer::Answer, millis::Millis, vary::Variation};
 
 /// Returns the table's heading and rows, shared by all output formats.
 #[must_use]
@@ -16,7 +16,7 @@ pub(super) fn cells(variation: &Variation, answer: &Answer) -> (Vec<String>, Vec
         format!("timeout ×{}", answer.inputs.headroom),
         "worst stall".to_owned(),
     ];
-    if variation.input == crate::txn_window::inputs::InputName::Headroom {
+    if variation.input == crate::analysis::txn_window::inputs::InputName::Headroom {
         "timeout".clone_into(&mut heading[1]);
     }
 

@@ -10,17 +10,19 @@ use super::{
     table,
 };
 use crate::{
-    analysis::finding::Severity,
-    render::{TextStyle, check::severity_style, escaped},
-    txn_window::{
-        advice::{Advice, Solution},
-        answer::Answer,
-        inputs::InputName,
-        latencies::Percentile,
-        millis::group_thousands,
-        note::Note,
-        sources::{Candidate, Origin},
+    analysis::{
+        finding::Severity,
+        txn_window::{
+            advice::{Advice, Solution},
+            answer::Answer,
+            inputs::InputName,
+            latencies::Percentile,
+            millis::group_thousands,
+            note::Note,
+            sources::{Candidate, Origin},
+        },
     },
+    render::{TextStyle, check::severity_style, escaped},
 };
 
 /// The separator between the titles of a merged window. Text output gives each title a line.
@@ -372,9 +374,7 @@ impl<'a> Page<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::driver::Driver;
-    use crate::txn_window::testing::example_request_with;
-    use crate::txn_window::vary::parse_range;
+    use crate::analysis::txn_window::{driver::Driver, testing::example_request_with, vary::parse_range};
 
     fn render_text(changes: &[(InputName, i64)], driver: Option<Driver>, style: TextStyle) -> String {
         let mut request = example_request_with(changes);

@@ -13,15 +13,17 @@ use super::{
     pipeline::Pipeline, required_version::check_required_version, spanned::Spanned,
 };
 use crate::{
-    analysis::rows::Requirement,
-    base::source::{Source, normalize_path, relative_path},
-    base::vfs::DiskCase,
-    base::vfs::{FileSystem, read_unrestricted},
-    input::assembly::{ConfigServer, DeclaredService},
-    input::declared::DeclaredBlock,
-    input::layout::is_test_path,
+    analysis::{rows::Requirement, txn_window::keys::PAUSE_KEYS},
+    base::{
+        source::{Source, normalize_path, relative_path},
+        vfs::{DiskCase, FileSystem, read_unrestricted},
+    },
+    input::{
+        assembly::{ConfigServer, DeclaredService},
+        declared::DeclaredBlock,
+        layout::is_test_path,
+    },
     kafka::KeyId,
-    txn_window::keys::PAUSE_KEYS,
     workspace::git::{display_path_in, repository_root_in},
 };
 

@@ -10,26 +10,28 @@ use super::{
     participant::{Participant, timeout_owner},
 };
 use crate::{
-    analysis::rule::BrokerFacts,
+    analysis::{
+        rule::BrokerFacts,
+        txn_window::{
+            answer::Answer,
+            driver::Driver,
+            inputs::{InputName, KEY_LIMIT},
+            interruption::Interruption,
+            millis::Millis,
+            note::Note,
+            pause::{PauseLimit, PauseLimits, ReconnectMargin},
+            request::Request,
+            retries::Backoff,
+            sources::Origin,
+            window::round_up_timeout,
+        },
+    },
     base::{
         text::join_and,
         version::{Family, Version, release},
     },
     input::client::Override,
     kafka::{KeyId, Role, Validator, event_hubs, key},
-    txn_window::{
-        answer::Answer,
-        driver::Driver,
-        inputs::{InputName, KEY_LIMIT},
-        interruption::Interruption,
-        millis::Millis,
-        note::Note,
-        pause::{PauseLimit, PauseLimits, ReconnectMargin},
-        request::Request,
-        retries::Backoff,
-        sources::Origin,
-        window::round_up_timeout,
-    },
 };
 
 /// The first release that warns if connections can close between two polls.

@@ -2,16 +2,16 @@
 
 use super::{LimitSearch, MAX_SESSION_KEY};
 use crate::{
-    base::version::{Version, release},
-    engine::window::{loaders::RunningClient, participant::timeout_owner},
-    kafka::{Role, Value, event_hubs, key},
-    model::effective::is_placeholder,
-    txn_window::{
+    analysis::txn_window::{
         driver::Driver,
         inputs::{InputName, KEY_LIMIT},
         millis::Millis,
         pause::PauseLimit,
     },
+    base::version::{Version, release},
+    engine::window::{loaders::RunningClient, participant::timeout_owner},
+    kafka::{Role, Value, event_hubs, key},
+    model::effective::is_placeholder,
 };
 
 /// The first release whose transactions commit offsets as a member of the group (KIP-447).

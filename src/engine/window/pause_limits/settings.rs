@@ -2,6 +2,7 @@
 
 use super::{LimitSearch, rounded};
 use crate::{
+    analysis::txn_window::{millis::Millis, pause::PauseLimit},
     base::version::{Family, Version},
     engine::window::{code_edits::insert_similar_line, loaders::RunningClient, participant::Participant},
     input::{
@@ -10,7 +11,6 @@ use crate::{
         reader::is_source_code,
     },
     kafka::{Definition, KeyId, Role},
-    txn_window::{millis::Millis, pause::PauseLimit},
 };
 
 impl<'a> LimitSearch<'a> {

@@ -14,8 +14,7 @@ use self::shape::{
 };
 use super::messages;
 use crate::{
-    render::write_json,
-    txn_window::{
+    analysis::txn_window::{
         advice::{Advice, Solution},
         answer::Answer,
         assessment::{Assessment, TimeoutProblem},
@@ -31,6 +30,7 @@ use crate::{
         vary::{Crossing, Row, Variation},
         window::Excess,
     },
+    render::write_json,
 };
 
 /// Writes a single answer as a JSON object. Several answers, for different pipelines or releases, are listed
@@ -89,7 +89,7 @@ pub(crate) fn write_overviews(
         broker_max_ms: overview.broker_max,
         survives_at_most_ms: overview
             .survives_at_most
-            .map(|pause| pause.max(crate::txn_window::millis::Millis::ZERO)),
+            .map(|pause| pause.max(crate::analysis::txn_window::millis::Millis::ZERO)),
         shortest_restart_ms: overview.shortest_restart.as_ref().map(|(restart, _)| *restart),
         stall_ms: overview.stall,
         origins: origins_json(|input| overview.origin(input)),
@@ -355,7 +355,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::txn_window::testing;
+    use crate::analysis::txn_window::testing;
 
     fn render_json(changes: &[(InputName, i64)]) -> Value {
         let mut out = Vec::new();

@@ -4,7 +4,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     assessment::FlawName,
     driver::Driver,
     inputs::InputName,

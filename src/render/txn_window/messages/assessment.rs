@@ -1,6 +1,6 @@
 //! Messages about a checked timeout and the problems that prevent it from working.
 
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     advice::{Advice, Solution},
     answer::Answer,
     assessment::{Assessment, TimeoutProblem},
@@ -220,7 +220,7 @@ fn format_percentage(thousandths: u16) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::{note::Note, testing::solve_example};
+    use crate::analysis::txn_window::{note::Note, testing::solve_example};
 
     #[test]
     fn headline_distinguishes_config_errors_from_timeout_problems() {

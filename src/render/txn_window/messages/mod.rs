@@ -8,7 +8,7 @@ pub use assessment::{
 };
 pub(crate) use assessment::{headline_of_solution, objection_to_solution, poll_constraint};
 
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     advice::Advice,
     answer::Answer,
     assessment::{Assessment, TimeoutProblem},
@@ -242,7 +242,7 @@ pub const fn percent(thousandths: u16) -> u16 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::solve_example;
+    use crate::analysis::txn_window::testing::solve_example;
 
     #[test]
     fn describes_a_window_that_fits() {

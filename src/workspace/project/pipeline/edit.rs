@@ -4,7 +4,7 @@ use strum::VariantArray as _;
 use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, RawString, Table, TableLike, Value};
 
 use super::{INPUT_KEY, InputConsumer};
-use crate::{base::source::slash_path, txn_window::interruption::Interruption};
+use crate::{analysis::txn_window::interruption::Interruption, base::source::slash_path};
 
 /// New values for some keys of one pipeline.
 #[derive(Default)]

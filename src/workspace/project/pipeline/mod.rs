@@ -16,8 +16,7 @@ use schemars::JsonSchema;
 
 pub use self::values::{BrokerSettingValue, Duration, Factor, InputConsumer};
 use crate::{
-    kafka::Role,
-    txn_window::{
+    analysis::txn_window::{
         driver::Driver,
         inputs::InputName,
         interruption::Interruption,
@@ -27,6 +26,7 @@ use crate::{
         request::Request,
         sources::Origin,
     },
+    kafka::Role,
 };
 
 /// Clients that work together on one flow of records. Paths are relative to the file that names them.
@@ -279,8 +279,8 @@ impl Transaction {
 mod tests {
     use super::*;
     use crate::{
+        analysis::txn_window::{answer::Answer, millis::Millis},
         base::version::Version,
-        txn_window::{answer::Answer, millis::Millis},
     };
 
     #[derive(Debug, serde::Deserialize)]

@@ -9,7 +9,7 @@ use std::{
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     headroom::{Headroom, parse_headroom},
     millis::{Millis, ParsedDuration, parse_duration},
 };

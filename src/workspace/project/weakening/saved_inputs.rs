@@ -3,13 +3,13 @@
 use std::path::Path;
 
 use crate::{
-    base::source::normalize_path,
-    txn_window::{
+    analysis::txn_window::{
         headroom::Headroom,
         inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName},
         interruption::Interruption,
         millis::Millis,
     },
+    base::source::normalize_path,
     workspace::project::{
         Project,
         pipeline::{Duration, Factor, Pipeline, Transaction},

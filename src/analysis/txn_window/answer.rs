@@ -326,12 +326,12 @@ fn validated_inputs(request: &Request) -> Result<Inputs, SolveError> {
 mod tests {
     use super::*;
     use crate::{
-        base::version::Version,
-        txn_window::{
+        analysis::txn_window::{
             quantity::Quantity,
             testing::{example_request, example_request_with},
             vary::parse_range,
         },
+        base::version::Version,
     };
 
     #[test]

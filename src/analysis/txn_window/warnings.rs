@@ -65,7 +65,7 @@ pub(crate) fn input_warnings_for(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::inputs;
+    use crate::analysis::txn_window::testing::inputs;
 
     #[test]
     fn a_commit_latency_or_pause_of_zero_gets_a_note() {

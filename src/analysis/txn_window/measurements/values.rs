@@ -1,6 +1,6 @@
 //! The solver inputs that a measurements file can supply.
 
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     driver::Driver,
     inputs::InputName,
     latencies::{Latencies, LatencyError, Series},

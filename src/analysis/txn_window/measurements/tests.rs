@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Measurements;
-use crate::txn_window::{latencies::Percentile, millis::Millis};
+use crate::analysis::txn_window::{latencies::Percentile, millis::Millis};
 
 const CHECKPOINT: &str = "Completed checkpoint 1 for job a (10 bytes in 250 ms).";
 const JOB_FAILS: &str = "Job x (a) switched from state RUNNING to RESTARTING.";

@@ -225,7 +225,7 @@ fn replace_input(input: InputName, raw: i64, base: &Inputs) -> (Quantity, Inputs
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::example_inputs;
+    use crate::analysis::txn_window::testing::example_inputs;
 
     fn vary(text: &str) -> Variation {
         Variation::of(&parse_range(text).unwrap(), &example_inputs())

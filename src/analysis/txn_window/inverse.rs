@@ -77,7 +77,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::txn_window::{
+    use crate::analysis::txn_window::{
         testing::{any_inputs, example_inputs, inputs},
         window::{Verdict, Window},
     };

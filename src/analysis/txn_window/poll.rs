@@ -38,7 +38,7 @@ impl PollGap {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::inputs;
+    use crate::analysis::txn_window::testing::inputs;
 
     #[test]
     fn slow_loop_needs_a_longer_poll_interval() {

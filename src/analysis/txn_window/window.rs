@@ -179,7 +179,7 @@ fn share_per_mille(part: Millis, whole: i128) -> u16 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::{example_inputs, inputs};
+    use crate::analysis::txn_window::testing::{example_inputs, inputs};
 
     #[test]
     fn example_window_is_exact_to_the_millisecond() {

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::txn_window::latencies::{LatencyError, Series, Unit, parse_latency, unit_of_heading};
+use crate::analysis::txn_window::latencies::{LatencyError, Series, Unit, parse_latency, unit_of_heading};
 
 /// Reads every series in the result of a range query or an instant query.
 pub(super) fn read(json: &Value, unit: Option<Unit>) -> Result<Vec<Series>, LatencyError> {

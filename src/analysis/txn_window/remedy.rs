@@ -110,8 +110,10 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::txn_window::quantity::Quantity;
-    use crate::txn_window::testing::{any_inputs, example_inputs, inputs};
+    use crate::analysis::txn_window::{
+        quantity::Quantity,
+        testing::{any_inputs, example_inputs, inputs},
+    };
     use strum::VariantArray as _;
 
     #[test]

@@ -208,11 +208,11 @@ impl Solution {
 mod tests {
     use super::*;
     use crate::{
-        base::version::release,
-        txn_window::{
+        analysis::txn_window::{
             request::Request,
             testing::{example_request, solve_example},
         },
+        base::version::release,
     };
 
     const CEILING: Millis = Millis::seconds(470);

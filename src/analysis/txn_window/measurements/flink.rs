@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::values::Measurements;
-use crate::txn_window::{
+use crate::analysis::txn_window::{
     driver::Driver,
     latencies::{Latencies, LatencyError},
     millis::Millis,
