@@ -71,7 +71,7 @@ pub use model::effective;
 pub use self::{
     analysis::{rule, suppress},
     engine::{simulate, upgrade},
-    input::{properties, reader},
+    input::{reader, syntax::properties},
     model::{classify, framework, resolve},
     workspace::{build_files, project},
 };

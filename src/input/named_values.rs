@@ -7,9 +7,9 @@ use super::{
     document::MAX_OFFSET,
     env::{is_env_file_name, read_definitions},
     json::parse_embedded,
-    properties, yaml,
+    yaml,
 };
-use crate::base::source::Source;
+use crate::{base::source::Source, input::syntax::properties};
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Format {

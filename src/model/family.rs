@@ -8,7 +8,7 @@ use crate::{
         client::{Client, ClientEntry, ClientLibrary, LayeredClient, ParsedFile, attach, flatten_alone},
         document::Syntax,
         librdkafka::{Section, dotnet, kcat, plain},
-        properties::has_sections,
+        syntax::properties::has_sections,
     },
     kafka::{KeyId, Role},
     model::classify::{Classification, Dialect, Kind, classify_client},

@@ -18,8 +18,8 @@ use crate::{
     input::{
         client::{Client, ClientEntry, ParsedFile},
         document::{Separator, Syntax, UNKNOWN},
-        properties::is_jaas_word,
         reader::is_source_code,
+        syntax::properties::is_jaas_word,
     },
     kafka::{
         HIDDEN, KeyId, is_common_word, is_public_setting, is_secret_key, looks_like_name, secret_in_key,

@@ -19,7 +19,7 @@ use crate::{
         client::Client,
         document::{Change, Comment, Document, EmbeddedText, Entry, GapKind, NewEntry, Syntax, embed},
         layout::BuildFiles,
-        properties,
+        syntax::properties,
         yaml::{self, Leaf, Shape},
     },
 };

@@ -2,8 +2,10 @@
 
 use crate::{
     base::source::{Source, Span},
-    input::document::{Change, Document, EmbeddedDocument, EmbeddedText, Entry, SyntaxKind, SyntaxProblem},
-    input::properties,
+    input::{
+        document::{Change, Document, EmbeddedDocument, EmbeddedText, Entry, SyntaxKind, SyntaxProblem},
+        syntax::properties,
+    },
 };
 
 /// A multi-line string, such as a ConfigMap value, parsed as a properties file.

@@ -7,7 +7,7 @@ use crate::{
     input::{
         client::{Client, ClientEntry, ClientLayer, ClientLibrary, LayeredClient, ParsedFile},
         document::ClientMetadata,
-        properties::section_name,
+        syntax::properties::section_name,
     },
     kafka::{self, KeyId, Role},
 };

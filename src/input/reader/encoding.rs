@@ -10,7 +10,7 @@ use crate::{
             Document, Draft, Gap, GapKind, Grammar, Syntax, SyntaxKind, SyntaxProblem, unparsed_document,
         },
         evidence::has_client_settings,
-        properties,
+        syntax::properties,
     },
 };
 

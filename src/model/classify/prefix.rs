@@ -194,7 +194,7 @@ impl<'a> PrefixedKey<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{base::source::Source, input::properties};
+    use crate::{base::source::Source, input::syntax::properties};
 
     /// `split_by_prefix` relies on this. Some keys end in another, as `sasl.login.retry.backoff.ms` does.
     #[test]

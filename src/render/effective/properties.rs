@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use super::{ClientOfFile, EffectiveReport, ReleaseRun, report::value_reason};
 use crate::{
-    input::properties::{escape_key, escape_value, write_pair},
+    input::syntax::properties::{escape_key, escape_value, write_pair},
     kafka::{KeyId, Value, family::Trait, secret_parts},
     model::effective::{Effective, RawSetting, Setting, ValueOrigin, resolve},
     render::escaped,

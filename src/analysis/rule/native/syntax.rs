@@ -16,7 +16,7 @@ use crate::{
     input::{
         client::{ClientEntry, Correction},
         document::{SyntaxKind, SyntaxProblem, UNKNOWN},
-        properties::is_jaas_word,
+        syntax::properties::is_jaas_word,
     },
     kafka::{HIDDEN, KeyId, is_secret_key},
 };

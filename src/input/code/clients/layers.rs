@@ -22,8 +22,8 @@ use crate::{
             jvm::{FLINK, KAFKA},
             site::{CodeClient, ConfigStep, Constant, HOLE, KeyForm, OpenReason, RANDOM, RuntimeType, Write},
         },
-        properties,
         spring::TRANSACTION_PREFIX,
+        syntax::properties,
     },
     kafka::{Role, is_secret_key},
 };

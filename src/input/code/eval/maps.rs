@@ -8,12 +8,17 @@ use super::{
     methods::QUERIES,
     value::{Call, Operand, SymbolicValue},
 };
-use crate::input::code::{
-    ir::{Name, Passing},
-    keys::{is_delivery_key, is_kafka_key, is_transactional_id},
-    site::{ConfigStep, HOLE, KeyForm, Location, OpenReason, WritePlace, is_known},
+use crate::{
+    base::source::Source,
+    input::{
+        code::{
+            ir::{Name, Passing},
+            keys::{is_delivery_key, is_kafka_key, is_transactional_id},
+            site::{ConfigStep, HOLE, KeyForm, Location, OpenReason, WritePlace, is_known},
+        },
+        syntax::properties,
+    },
 };
-use crate::{base::source::Source, input::properties};
 
 /// The purpose for which code reads a key of a map.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -22,7 +22,7 @@ use crate::{
             resources::overridden_keys,
         },
         document::{ClientKind, FrameworkSetting, Gap, GapKind, UNKNOWN},
-        properties,
+        syntax::properties,
     },
 };
 

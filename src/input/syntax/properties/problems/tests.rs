@@ -1,6 +1,5 @@
 use super::*;
-use crate::base::source::Source;
-use crate::input::properties::read;
+use crate::{base::source::Source, input::syntax::properties::read};
 
 /// Formats each syntax problem as `kind «offending text»`.
 fn describe_problems(bytes: impl AsRef<[u8]>) -> Vec<String> {

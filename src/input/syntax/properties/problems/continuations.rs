@@ -3,8 +3,10 @@
 use super::{keys, search::SyntaxSearch};
 use crate::{
     base::source::Span,
-    input::document::{Entry, Separator, SyntaxKind},
-    input::properties::lines,
+    input::{
+        document::{Entry, Separator, SyntaxKind},
+        syntax::properties::lines,
+    },
 };
 
 /// Reports a backslash followed by trailing whitespace, which escapes the whitespace instead of continuing

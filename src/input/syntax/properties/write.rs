@@ -53,7 +53,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::input::properties::load_utf16;
+    use crate::input::syntax::properties::load_utf16;
 
     #[test]
     fn values_are_minimally_escaped() {

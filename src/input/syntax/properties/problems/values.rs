@@ -5,8 +5,10 @@ use std::ops::Range;
 use super::search::SyntaxSearch;
 use crate::{
     base::source::Span,
-    input::document::{Entry, SyntaxKind},
-    input::properties::lines,
+    input::{
+        document::{Entry, SyntaxKind},
+        syntax::properties::lines,
+    },
 };
 
 /// Returns the range of `value` that remains after Java's `String.trim`, which every client applies.

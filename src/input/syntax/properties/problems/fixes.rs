@@ -3,8 +3,10 @@
 use super::values;
 use crate::{
     base::source::{Source, Span},
-    input::document::{Change, Entry, SyntaxKind, SyntaxProblem},
-    input::properties::line_endings::{line_ending, whole_lines},
+    input::{
+        document::{Change, Entry, SyntaxKind, SyntaxProblem},
+        syntax::properties::line_endings::{line_ending, whole_lines},
+    },
 };
 
 /// Returns the edits that fix a syntax problem in an entry, or none if the intent is unclear.

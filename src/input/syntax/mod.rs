@@ -1,0 +1,3 @@
+//! The parsers of file formats. They find entries and trees, and know nothing of the clients that those configure.
+
+pub mod properties;
