@@ -3,13 +3,15 @@
 use std::collections::HashMap;
 
 use super::{
-    container::Node,
     document::MAX_OFFSET,
     env::{is_env_file_name, read_definitions},
     json::parse_embedded,
     yaml,
 };
-use crate::{base::source::Source, input::syntax::properties};
+use crate::{
+    base::source::Source,
+    input::syntax::{properties, tree::Node},
+};
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Format {

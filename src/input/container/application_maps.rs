@@ -3,13 +3,14 @@
 
 use std::collections::HashSet;
 
-use super::{
-    Content, Member, Node, Part, environment::OVERRIDES, node::is_properties, part::is_smallrye_config,
-};
+use super::{Part, environment::OVERRIDES, part::is_smallrye_config};
 use crate::{
     base::source::Span,
-    input::client::Inference,
-    input::document::ClientKind,
+    input::{
+        client::Inference,
+        document::ClientKind,
+        syntax::tree::{Content, Member, Node, is_properties},
+    },
     kafka::{ClientType, KeyId},
 };
 

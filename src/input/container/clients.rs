@@ -3,9 +3,9 @@
 use std::collections::{HashMap, HashSet};
 
 use super::{
-    Node, Part,
+    Part,
     application_maps::find_config_maps,
-    compose::{MergeTags, read_compose_services},
+    compose::read_compose_services,
     connect_clusters::report_shared_groups,
     environment::find_environments,
     kubernetes::{ManifestContext, has_kafka_service, read_manifest},
@@ -16,6 +16,7 @@ use crate::{
     input::{
         client::Host,
         document::{ClientKind, Limit},
+        syntax::tree::{MergeTags, Node},
     },
 };
 

@@ -1,7 +1,7 @@
 //! Reads Confluent for Kubernetes resources: connectors, and the `configOverrides` of workers and brokers.
 
-use super::{Neighbours, Node, Part, environment::release_in_image, part::split_assignment};
-use crate::input::document::ClientKind;
+use super::{Neighbours, Part, environment::release_in_image, part::split_assignment};
+use crate::input::{document::ClientKind, syntax::tree::Node};
 
 /// Reads the worker, connector or brokers that a Confluent resource defines.
 pub(super) fn read_confluent_resource<'a>(

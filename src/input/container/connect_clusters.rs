@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::{
-    Node, Part,
+    Part,
     resources::resources,
     strimzi::{IDENTITY_FIELDS, read_strimzi_resource},
 };
@@ -12,6 +12,7 @@ use crate::{
     input::{
         client::{Host, Problem},
         document::ClientKind,
+        syntax::tree::Node,
     },
 };
 

@@ -2,8 +2,11 @@
 //! alone, or a list of either. Standalone workers also read such files since 3.8.0. A fragment of a `config`
 //! map is recognised by its client overrides.
 
-use super::{Content, Node, Part};
-use crate::input::document::{ClientKind, ClientMetadata};
+use super::Part;
+use crate::input::{
+    document::{ClientKind, ClientMetadata},
+    syntax::tree::{Content, Node},
+};
 
 /// Returns the connectors that a file defines, or `None` if there are none.
 pub(crate) fn connectors<'a>(root: &'a Node<'_>) -> Option<Vec<Part<'a>>> {

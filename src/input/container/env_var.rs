@@ -2,15 +2,12 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use super::{
-    embedded::Embedded,
-    node::{Content, Member, Node},
-};
 use crate::{
     base::source::{FileSpan, Source, Span},
     input::{
         client::{Problem, UnreadSource},
         document::{Syntax, UNKNOWN},
+        syntax::tree::{Content, Embedded, Member, Node},
     },
 };
 

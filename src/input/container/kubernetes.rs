@@ -4,17 +4,19 @@
 use std::collections::HashSet;
 
 use super::{
-    Content, Node, Part,
+    Part,
     confluent::read_confluent_resource,
     env_var::{ContainerEnv, EnvVar},
     environment::{ContainerSpec, Image, read_workload},
     neighbours::Neighbours,
-    node::is_properties,
     resources::{ResourceRef, VariableSources, containers, overridden_keys, pod_items, resources},
     strimzi::read_strimzi_resource,
 };
 use crate::{
-    input::document::{ClientKind, UNKNOWN},
+    input::{
+        document::{ClientKind, UNKNOWN},
+        syntax::tree::{Content, Node, is_properties},
+    },
     kafka::KeyId,
 };
 

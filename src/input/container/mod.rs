@@ -11,14 +11,12 @@ mod compose;
 mod confluent;
 mod connect_clusters;
 mod connector;
-mod embedded;
 mod env_var;
 mod environment;
 mod kubernetes;
 mod module_link;
 mod mounts;
 mod neighbours;
-mod node;
 mod part;
 mod read_only;
 mod resources;
@@ -32,19 +30,16 @@ pub(crate) use application_maps::application_maps;
 pub(crate) use application_maps::{has_unit, infer_client_kind, read_top_level_keys};
 pub(crate) use assemble::Deployment;
 pub(crate) use clients::{find_clients, find_clients_with_neighbours};
-pub(crate) use compose::{ComposeFile, Definitions, Interpolator, MergeTag, MergeTags};
+pub(crate) use compose::{ComposeFile, Definitions, Interpolator};
 pub(crate) use connect_clusters::ConnectCluster;
 pub(crate) use connector::connectors;
-pub(crate) use embedded::Embedded;
 pub(crate) use env_var::EnvVar;
 pub(crate) use environment::{Image, Variable, release_in_image, variables};
 pub(crate) use kubernetes::is_jmx_exporter_config;
 pub(crate) use module_link::{ModuleLink, ModuleQuery, SETTING_ARGUMENTS, is_address_name, is_setting_name};
 pub(crate) use mounts::{LoadedMounts, MountedFile};
 pub(crate) use neighbours::{Companion, Neighbours, NoNeighbours};
-pub(crate) use node::{Content, Member, Node, is_properties};
 pub(crate) use part::Part;
-pub(crate) use part::yaml_scalar;
 pub(crate) use resources::{
     ResourceRef, VariableSources, defined_resources, env_from_references, mounted_config_map_overrides,
 };
@@ -55,6 +50,7 @@ use crate::{
     input::{
         client::{Client, ParsedFile},
         document::{ClientKind, Comment, Document, Draft, Entry, Grammar, ParsedEntry, SyntaxProblem},
+        syntax::tree::{Embedded, Node},
     },
 };
 

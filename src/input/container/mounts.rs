@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use super::{
-    embedded::Embedded,
     env_var::EnvVar,
-    node::Node,
     resources::{ResourceRef, pod_items},
 };
-use crate::base::source::{Source, Span};
+use crate::{
+    base::source::{Source, Span},
+    input::syntax::tree::{Embedded, Node},
+};
 
 /// A value of a ConfigMap or Secret, as a file in a container.
 #[derive(Clone)]

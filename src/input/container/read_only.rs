@@ -2,10 +2,13 @@
 
 use std::{ops::Range, sync::Arc};
 
-use super::{Contents, Deployment, Embedded, GrammarContext};
+use super::{Contents, Deployment, GrammarContext};
 use crate::{
     base::source::{Source, Span},
-    input::document::{Change, Document, EmbeddedText, Grammar, Syntax, SyntaxProblem},
+    input::{
+        document::{Change, Document, EmbeddedText, Grammar, Syntax, SyntaxProblem},
+        syntax::tree::Embedded,
+    },
 };
 
 impl Contents<'_> {

@@ -5,10 +5,10 @@ use std::{
     sync::Arc,
 };
 
-use super::{env_var::EnvVar, node::Node};
+use super::env_var::EnvVar;
 use crate::{
     base::source::{Source, Span},
-    input::document::Syntax,
+    input::{document::Syntax, syntax::tree::Node},
 };
 
 /// A reference to a ConfigMap or Secret.

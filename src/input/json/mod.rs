@@ -20,8 +20,9 @@ use crate::{
     base::source::{Source, Span},
     input::{
         client::ParsedFile,
-        container::{Contents, Node, connectors},
+        container::{Contents, connectors},
         document::{Limit, MAX_OFFSET, Syntax, SyntaxKind, SyntaxProblem, unparsed_document},
+        syntax::tree::Node,
     },
 };
 

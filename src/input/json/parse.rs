@@ -8,7 +8,7 @@ use serde::de::IgnoredAny;
 use super::scan::{Token, Tokens};
 use crate::{
     base::source::Span,
-    input::container::{Content, Member, Node},
+    input::syntax::tree::{Content, Member, Node},
 };
 
 /// The maximum nesting depth. No real configuration is nested more deeply.

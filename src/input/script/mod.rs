@@ -14,9 +14,10 @@ use self::word::ShellText;
 use crate::{
     base::source::{Source, Span},
     input::{
-        container::{Content, Contents, Deployment, Member, Node, Part, connectors},
+        container::{Contents, Deployment, Part, connectors},
         document::{Gap, GapKind, Limit, MAX_OFFSET, Syntax},
         json,
+        syntax::tree::{Content, Member, Node},
     },
 };
 

@@ -1,3 +1,4 @@
 //! The parsers of file formats. They find entries and trees, and know nothing of the clients that those configure.
 
 pub mod properties;
+pub(crate) mod tree;

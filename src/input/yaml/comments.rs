@@ -4,8 +4,8 @@ use super::tree::inspect;
 use crate::{
     base::{source::Source, text::is_key_char},
     input::{
-        container::{Content, Embedded, Member, Node, is_properties},
         document::starts_like_json,
+        syntax::tree::{Content, Embedded, Member, Node, is_properties},
     },
 };
 

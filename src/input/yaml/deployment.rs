@@ -12,11 +12,12 @@ use crate::{
     base::source::Source,
     input::{
         container::{
-            Contents, Deployment, MergeTags, Neighbours, Part, ResourceRef, application_maps, find_clients,
+            Contents, Deployment, Neighbours, Part, ResourceRef, application_maps, find_clients,
             find_clients_with_neighbours, read_top_level_keys,
         },
         document::{ClientKind, Gap, MAX_OFFSET, Syntax, unparsed_document},
         env,
+        syntax::tree::MergeTags,
     },
 };
 

@@ -9,9 +9,12 @@ use super::{
 };
 use crate::{
     base::source::{Source, Span},
-    input::container::{Embedded, GrammarContext},
-    input::document::{
-        Change, Document, EmbeddedText, Entry, Grammar, NewEntry, Syntax, SyntaxProblem, starts_like_json,
+    input::{
+        container::GrammarContext,
+        document::{
+            Change, Document, EmbeddedText, Entry, Grammar, NewEntry, Syntax, SyntaxProblem, starts_like_json,
+        },
+        syntax::tree::Embedded,
     },
 };
 

@@ -12,8 +12,10 @@ use granit_parser::{ErrorKind, Event, Parser, ScalarStyle, options};
 use super::{errors, placeholder::restore_placeholders, schemas::non_schema_ranges};
 use crate::{
     base::source::Span,
-    input::container::{Content, Embedded, Member, MergeTag, MergeTags, Node, is_properties},
-    input::document::{Limit, UNKNOWN},
+    input::{
+        document::{Limit, UNKNOWN},
+        syntax::tree::{Content, Embedded, Member, MergeTag, MergeTags, Node, is_properties},
+    },
     kafka::KeyId,
 };
 

@@ -5,8 +5,11 @@ use std::{borrow::Cow, sync::Arc};
 use super::{grammar::Yaml, parse::ParsedYaml, tree::with_tree};
 use crate::{
     base::source::{Source, Span},
-    input::container::{Content, GrammarContext, Node, yaml_scalar},
-    input::document::{Comment, Document, Draft, Limit, ParsedEntry},
+    input::{
+        container::GrammarContext,
+        document::{Comment, Document, Draft, Limit, ParsedEntry},
+        syntax::tree::{Content, Node, yaml_scalar},
+    },
 };
 
 /// The size limit for the flattened properties, which aliases and long names can make much larger than the

@@ -10,8 +10,8 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     input::{
-        container::{MergeTags, Node},
         document::{Document, Limit, MAX_OFFSET, Syntax, SyntaxKind, SyntaxProblem, unparsed_document},
+        syntax::tree::{MergeTags, Node},
     },
 };
 

@@ -8,17 +8,17 @@ use std::{
 
 use super::renders::{MARKER, Render, RenderedFile};
 use crate::{
-    base::stage::is_stage,
     base::{
         sort::sorted_unique,
         source::{Source, file_name, slash_path},
+        stage::is_stage,
     },
     input::{
         assembly::Files,
         config_source::is_yaml,
-        container::Node,
         document::NamedEnvironment,
         overlays::{Tool, dependency_directory, units_of},
+        syntax::tree::Node,
         yaml,
     },
 };

@@ -8,24 +8,14 @@ use std::{
 use super::scalar::reformat;
 use crate::{
     base::source::{Source, Span, normalize_path},
-    input::container::{
-        env_var::{ContainerEnv, EnvLayer, EnvVar},
-        node::{Content, Member, Node},
+    input::{
+        container::env_var::{ContainerEnv, EnvLayer, EnvVar},
+        document::{Limit, Syntax},
+        syntax::tree::{Content, Member, MergeTag, MergeTags, Node},
     },
-    input::document::{Limit, Syntax},
 };
 
 pub(super) const VARIABLES: Limit = Limit::new(262_144, "environment variables in one Compose file");
-
-/// A YAML tag that changes how Compose merges a value.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum MergeTag {
-    Reset,
-    Override,
-}
-
-/// A file's merge tags, keyed by the offset of the tagged value.
-pub(crate) type MergeTags = HashMap<usize, MergeTag>;
 
 /// A Compose file before interpolation.
 #[derive(Clone, Default)]

@@ -13,6 +13,6 @@ mod project;
 mod scalar;
 mod services;
 
-pub(crate) use file::{ComposeFile, MergeTag, MergeTags};
+pub(crate) use file::ComposeFile;
 pub(crate) use interpolation::{Definitions, Interpolator};
 pub(super) use services::read_compose_services;

@@ -7,7 +7,7 @@ use std::{
 
 use super::{
     clusters::count_brokers,
-    file::{ComposeFile, MergeTags, Service, VARIABLES},
+    file::{ComposeFile, Service, VARIABLES},
     include::Includes,
     project::ComposeProject,
 };
@@ -15,11 +15,12 @@ use crate::{
     base::sort::sorted_unique,
     input::{
         container::{
-            Node, Part,
+            Part,
             environment::ContainerSpec,
             neighbours::{Companion, Neighbours},
         },
         document::{ClientKind, GapKind},
+        syntax::tree::{MergeTags, Node},
     },
 };
 

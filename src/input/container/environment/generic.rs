@@ -4,9 +4,12 @@
 use std::borrow::Cow;
 
 use super::{images::Image, spec::ContainerSpec};
-use crate::input::container::{
-    Content, Node, Part,
-    env_var::{ContainerEnv, EnvVar},
+use crate::input::{
+    container::{
+        Part,
+        env_var::{ContainerEnv, EnvVar},
+    },
+    syntax::tree::{Content, Node},
 };
 
 /// The key under which Confluent's Helm charts list settings that they convert to variables.

@@ -16,13 +16,12 @@ use crate::{
         container::{
             LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part, SETTING_ARGUMENTS,
             env_var::{ContainerEnv, EnvLayer, EnvVar},
-            is_properties,
             module_link::{arguments, has_unknown_options, is_setting_name},
             mounts::is_application_file,
             resources::overridden_keys,
         },
         document::{ClientKind, FrameworkSetting, Gap, GapKind, UNKNOWN},
-        syntax::properties,
+        syntax::{properties, tree::is_properties},
     },
 };
 

@@ -6,12 +6,13 @@ use super::spec::ContainerSpec;
 use crate::input::{
     client::{Host, UnreadSource, Workload},
     container::{
-        ModuleLink, Neighbours, Node, Part,
+        ModuleLink, Neighbours, Part,
         env_var::{ContainerEnv, EnvLayer, EnvVar},
         mounts::mounted_files,
         resources::{ResourceRef, containers, pod_items, pod_specs},
     },
     document::UNKNOWN,
+    syntax::tree::Node,
 };
 
 /// The length limit for an expanded value. Once it is exceeded, further `$(NAME)` references are treated as

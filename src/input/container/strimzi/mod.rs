@@ -12,7 +12,7 @@ use self::reserved::{
     MIRROR_CONSUMER_RESERVED, MIRROR_PRODUCER_RESERVED, NONE_RESERVED, ReservedKeys, WORKER_RESERVED,
 };
 pub(super) use self::worker::IDENTITY_FIELDS;
-use super::{Node, Part};
+use super::Part;
 use crate::{
     base::{
         source::Span,
@@ -21,6 +21,7 @@ use crate::{
     input::{
         client::Host,
         document::{ClientKind, DeclaredReleases, FrameworkSetting, SyntaxKind},
+        syntax::tree::Node,
     },
 };
 

@@ -3,12 +3,13 @@
 //! Sources: `KafkaConnectConfiguration` and `KafkaConnectConfigurationBuilder`, Strimzi 0.45 to 1.0.
 
 use crate::{
-    base::rule_id,
-    base::text::join_and,
-    base::version::VersionSet,
-    input::client::Problem,
-    input::container::{Node, Part},
-    input::document::{FrameworkDefault, FrameworkSetting, SyntaxKind, SyntaxProblem, UNKNOWN},
+    base::{rule_id, text::join_and, version::VersionSet},
+    input::{
+        client::Problem,
+        container::Part,
+        document::{FrameworkDefault, FrameworkSetting, SyntaxKind, SyntaxProblem, UNKNOWN},
+        syntax::tree::Node,
+    },
 };
 
 const OPERATOR: &str = "set by the Strimzi operator";

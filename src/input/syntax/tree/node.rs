@@ -1,8 +1,8 @@
 //! A tree of maps, lists and scalars with their spans, shared by the nested syntaxes.
 
-use std::{borrow::Cow, rc::Rc, sync::Arc};
+use std::{borrow::Cow, collections::HashMap, rc::Rc, sync::Arc};
 
-use super::Embedded;
+use super::embedded::Embedded;
 use crate::base::source::Span;
 
 /// A value in a JSON or YAML file.
@@ -73,12 +73,12 @@ impl<'a> Node<'a> {
     }
 
     /// Returns a field of a Kubernetes resource's `metadata`.
-    pub(super) fn metadata(&self, name: &str) -> Option<&Self> {
+    pub(crate) fn metadata(&self, name: &str) -> Option<&Self> {
         self.get("metadata")?.get(name)
     }
 
     /// Joins the string values of the given fields with spaces, including list items and map values.
-    pub(super) fn join_fields(&self, names: &[&str]) -> String {
+    pub(crate) fn join_fields(&self, names: &[&str]) -> String {
         let items =
             names.iter().filter_map(|name| self.get(name)).flat_map(|node| node.items().iter().chain([node]));
         let values = items.flat_map(|item| item.members().iter().map(|member| &member.value).chain([item]));
@@ -108,3 +108,13 @@ pub(crate) fn is_properties(name: &str) -> bool {
     let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
     matches!(extension, "properties" | "props" | "conf" | "config" | "cfg") || name.ends_with("properties")
 }
+
+/// A YAML tag that changes how Compose merges a value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MergeTag {
+    Reset,
+    Override,
+}
+
+/// A file's merge tags, keyed by the offset of the tagged value.
+pub(crate) type MergeTags = HashMap<usize, MergeTag>;
