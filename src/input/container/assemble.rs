@@ -5,9 +5,7 @@ use std::{
     sync::Arc,
 };
 
-use super::{
-    Contents, GrammarContext, LoadedMounts, ModuleLink, Part, clients::brokers_by_host, env_var::EnvVar,
-};
+use super::{Contents, LoadedMounts, ModuleLink, Part, clients::brokers_by_host};
 use crate::{
     base::{sort::sorted_unique, source::Source},
     input::{
@@ -16,6 +14,7 @@ use crate::{
             ParsedFile, PrefixedInsertion, SettingLocation, attach,
         },
         document::{ClientKind, Document, Gap, Grammar, Syntax, UNKNOWN, unparsed_document},
+        syntax::{grammar_context::GrammarContext, variables::EnvVar},
     },
 };
 

@@ -6,8 +6,8 @@ use std::collections::HashSet;
 use super::{
     Part,
     confluent::read_confluent_resource,
-    env_var::{ContainerEnv, EnvVar},
-    environment::{ContainerSpec, Image, read_workload},
+    env_var::ContainerEnv,
+    environment::{ContainerSpec, read_workload},
     neighbours::Neighbours,
     resources::{ResourceRef, VariableSources, containers, overridden_keys, pod_items, resources},
     strimzi::read_strimzi_resource,
@@ -15,7 +15,10 @@ use super::{
 use crate::{
     input::{
         document::{ClientKind, UNKNOWN},
-        syntax::tree::{Content, Node, is_properties},
+        syntax::{
+            tree::{Content, Node, is_properties},
+            variables::{EnvVar, images::Image},
+        },
     },
     kafka::KeyId,
 };

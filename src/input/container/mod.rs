@@ -24,7 +24,7 @@ mod strimzi;
 mod templated;
 mod transactional_ids;
 
-use std::{collections::HashSet, sync::Arc};
+use std::collections::HashSet;
 
 pub(crate) use application_maps::application_maps;
 pub(crate) use application_maps::{has_unit, infer_client_kind, read_top_level_keys};
@@ -33,8 +33,7 @@ pub(crate) use clients::{find_clients, find_clients_with_neighbours};
 pub(crate) use compose::{ComposeFile, Definitions, Interpolator};
 pub(crate) use connect_clusters::ConnectCluster;
 pub(crate) use connector::connectors;
-pub(crate) use env_var::EnvVar;
-pub(crate) use environment::{Image, Variable, release_in_image, variables};
+pub(crate) use environment::{Variable, release_in_image, variables};
 pub(crate) use kubernetes::is_jmx_exporter_config;
 pub(crate) use module_link::{ModuleLink, ModuleQuery, SETTING_ARGUMENTS, is_address_name, is_setting_name};
 pub(crate) use mounts::{LoadedMounts, MountedFile};
@@ -49,8 +48,8 @@ use crate::{
     base::source::{Source, Span},
     input::{
         client::{Client, ParsedFile},
-        document::{ClientKind, Comment, Document, Draft, Entry, Grammar, ParsedEntry, SyntaxProblem},
-        syntax::tree::{Embedded, Node},
+        document::{ClientKind, Comment, Document, Draft, Grammar, ParsedEntry},
+        syntax::{grammar_context::GrammarContext, tree::Node},
     },
 };
 
@@ -62,31 +61,6 @@ pub(crate) struct Contents<'a> {
     pub whole: Part<'a>,
     /// The spans of the comments, in file order.
     pub comments: Vec<Span>,
-}
-
-/// The information that a grammar needs to edit a document and report its problems.
-#[derive(Default)]
-pub(crate) struct GrammarContext {
-    /// The syntax problems of the document.
-    pub problems: Vec<SyntaxProblem>,
-    /// The embedded properties file that the document represents, if any.
-    pub text: Option<Arc<Embedded>>,
-    /// The image that converts variables to settings, if the document is a container's environment.
-    pub image: Option<Image>,
-    /// The key spans of settings outside the main map. New settings cannot be inserted next to them.
-    pub beside: Vec<Span>,
-}
-
-impl GrammarContext {
-    /// Returns the last entry after which a new one can be inserted.
-    pub(crate) fn last<'d>(&self, document: &'d Document) -> Option<Entry<'d>> {
-        document.entries().rfind(|entry| !self.beside.contains(&entry.key_span))
-    }
-
-    /// Returns the file's spelling of a client key, or `None` if the key cannot be expressed in this file.
-    pub(crate) fn name(&self, key: &str) -> Option<String> {
-        self.image.map_or_else(|| Some(key.to_owned()), |image| image.variable(key))
-    }
 }
 
 impl<'a> Contents<'a> {

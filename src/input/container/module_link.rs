@@ -2,11 +2,11 @@
 
 use std::path::PathBuf;
 
-use super::{
-    env_var::EnvVar,
-    mounts::{MountedFile, is_application_file},
+use super::mounts::{MountedFile, is_application_file};
+use crate::{
+    input::{document::UNKNOWN, layout::MAIN_RESOURCES, syntax::variables::EnvVar},
+    kafka::KeyId,
 };
-use crate::{input::document::UNKNOWN, input::layout::MAIN_RESOURCES, kafka::KeyId};
 
 /// Parts of the name of a property or variable that may configure a client, in lower case and with dots.
 const SETTING_MARKERS: [&str; 15] = [

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use super::{
-    env_var::EnvVar,
-    resources::{ResourceRef, pod_items},
-};
+use super::resources::{ResourceRef, pod_items};
 use crate::{
     base::source::{Source, Span},
-    input::syntax::tree::{Embedded, Node},
+    input::syntax::{
+        tree::{Embedded, Node},
+        variables::EnvVar,
+    },
 };
 
 /// A value of a ConfigMap or Secret, as a file in a container.

@@ -8,11 +8,10 @@ use std::{
 use super::{
     compose::ComposeFile,
     connect_clusters::ConnectCluster,
-    env_var::EnvVar,
     module_link::ModuleQuery,
     resources::{ResourceRef, VariableSources},
 };
-use crate::base::source::Source;
+use crate::{base::source::Source, input::syntax::variables::EnvVar};
 
 /// A Compose file that is merged with the current file.
 pub(crate) enum Companion {

@@ -3,10 +3,7 @@
 
 use std::{borrow::Cow, sync::Arc};
 
-use super::{
-    Image, LoadedMounts, ModuleLink,
-    env_var::{ContainerEnv, EnvVar},
-};
+use super::{LoadedMounts, ModuleLink, env_var::ContainerEnv};
 use crate::{
     base::source::{Source, Span},
     input::{
@@ -15,7 +12,10 @@ use crate::{
             ClientKind, ClientMetadata, Entry, FrameworkSetting, Gap, Nested, ParsedEntry, SyntaxKind,
             SyntaxProblem, UNKNOWN,
         },
-        syntax::tree::{Content, Embedded, Member, Node, normalise_boolean, yaml_scalar},
+        syntax::{
+            tree::{Content, Embedded, Member, Node, normalise_boolean, yaml_scalar},
+            variables::{EnvVar, images::Image},
+        },
     },
 };
 

@@ -2,12 +2,12 @@
 
 use std::{ops::Range, sync::Arc};
 
-use super::{Contents, Deployment, GrammarContext};
+use super::{Contents, Deployment};
 use crate::{
     base::source::{Source, Span},
     input::{
         document::{Change, Document, EmbeddedText, Grammar, Syntax, SyntaxProblem},
-        syntax::tree::Embedded,
+        syntax::{grammar_context::GrammarContext, tree::Embedded},
     },
 };
 

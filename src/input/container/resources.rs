@@ -5,10 +5,12 @@ use std::{
     sync::Arc,
 };
 
-use super::env_var::EnvVar;
 use crate::{
     base::source::{Source, Span},
-    input::{document::Syntax, syntax::tree::Node},
+    input::{
+        document::Syntax,
+        syntax::{tree::Node, variables::EnvVar},
+    },
 };
 
 /// A reference to a ConfigMap or Secret.

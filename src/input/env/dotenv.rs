@@ -2,7 +2,7 @@
 //!
 //! Values are returned before interpolation: a literal dollar sign is doubled.
 
-use crate::{base::source::Span, input::container::EnvVar};
+use crate::{base::source::Span, input::syntax::variables::EnvVar};
 
 /// Parses an environment file. Returns its variables, and the spans of comments and unparsable lines.
 pub(super) fn parse(text: &str, is_raw: bool) -> (Vec<EnvVar>, Vec<Span>) {

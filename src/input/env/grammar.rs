@@ -4,8 +4,10 @@ use std::ops::Range;
 
 use crate::{
     base::source::{Source, Span},
-    input::container::GrammarContext,
-    input::document::{Change, Document, Entry, Grammar, NewEntry, Syntax},
+    input::{
+        document::{Change, Document, Entry, Grammar, NewEntry, Syntax},
+        syntax::grammar_context::GrammarContext,
+    },
 };
 
 /// The grammar of a `.env` file or systemd unit.

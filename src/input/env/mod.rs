@@ -16,8 +16,9 @@ use crate::{
     base::source::Source,
     input::{
         client::ParsedFile,
-        container::{Contents, Definitions, EnvVar, GrammarContext, Interpolator, Part, Variable, variables},
+        container::{Contents, Definitions, Interpolator, Part, Variable, variables},
         document::{Gap, GapKind, Grammar, Limit, MAX_OFFSET, Syntax, UNKNOWN, unparsed_document},
+        syntax::{grammar_context::GrammarContext, variables::EnvVar},
     },
 };
 

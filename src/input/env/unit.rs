@@ -1,7 +1,7 @@
 //! Parses the `Environment=` and `Image=` lines of systemd units and Podman container units.
 
 use super::quotes::find_closing_quote;
-use crate::{base::source::Span, input::container::EnvVar};
+use crate::{base::source::Span, input::syntax::variables::EnvVar};
 
 /// Whether a file name denotes a systemd service or Podman container unit.
 pub(super) fn is_unit_file_name(name: &str) -> bool {

@@ -22,8 +22,9 @@ use crate::{
     input::{
         assembly::Files,
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, OverlaidValue},
-        container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
+        container::{Contents, Deployment, Part, has_unit, infer_client_kind},
         document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Syntax},
+        syntax::variables::EnvVar,
     },
     kafka::{ClientType, DeliveryUse, KeyId},
 };

@@ -4,8 +4,10 @@ use std::ops::Range;
 
 use crate::{
     base::source::{Source, Span},
-    input::container::GrammarContext,
-    input::document::{Change, Document, Entry, Grammar, NewEntry, Syntax, SyntaxProblem},
+    input::{
+        document::{Change, Document, Entry, Grammar, NewEntry, Syntax, SyntaxProblem},
+        syntax::grammar_context::GrammarContext,
+    },
 };
 
 /// The JSON grammar, with the context of the file that it edits.

@@ -1,4 +1,6 @@
 //! The parsers of file formats. They find entries and trees, and know nothing of the clients that those configure.
 
+pub(crate) mod grammar_context;
 pub mod properties;
 pub(crate) mod tree;
+pub(crate) mod variables;

@@ -10,11 +10,10 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     input::{
-        container::GrammarContext,
         document::{
             Change, Document, EmbeddedText, Entry, Grammar, NewEntry, Syntax, SyntaxProblem, starts_like_json,
         },
-        syntax::tree::Embedded,
+        syntax::{grammar_context::GrammarContext, tree::Embedded},
     },
 };
 

@@ -6,9 +6,11 @@ use super::{grammar::Yaml, parse::ParsedYaml, tree::with_tree};
 use crate::{
     base::source::{Source, Span},
     input::{
-        container::GrammarContext,
         document::{Comment, Document, Draft, Limit, ParsedEntry},
-        syntax::tree::{Content, Node, yaml_scalar},
+        syntax::{
+            grammar_context::GrammarContext,
+            tree::{Content, Node, yaml_scalar},
+        },
     },
 };
 

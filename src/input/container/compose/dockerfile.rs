@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::interpolation::{Definitions, Interpolator};
-use crate::{base::source::Span, input::container::env_var::EnvVar};
+use crate::{base::source::Span, input::syntax::variables::EnvVar};
 
 /// Returns the base image of a Dockerfile's last stage, with build arguments substituted.
 pub(super) fn base_image(dockerfile: &str, arguments: &Definitions) -> Option<String> {

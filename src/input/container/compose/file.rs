@@ -9,9 +9,12 @@ use super::scalar::reformat;
 use crate::{
     base::source::{Source, Span, normalize_path},
     input::{
-        container::env_var::{ContainerEnv, EnvLayer, EnvVar},
+        container::env_var::{ContainerEnv, EnvLayer},
         document::{Limit, Syntax},
-        syntax::tree::{Content, Member, MergeTag, MergeTags, Node},
+        syntax::{
+            tree::{Content, Member, MergeTag, MergeTags, Node},
+            variables::EnvVar,
+        },
     },
 };
 

@@ -5,7 +5,7 @@
 
 use std::collections::HashMap;
 
-use crate::{input::container::env_var::EnvVar, input::document::UNKNOWN};
+use crate::input::{document::UNKNOWN, syntax::variables::EnvVar};
 
 /// The limits on nesting depth and length. A value that exceeds either is unknown.
 const MAX_DEPTH: usize = 32;

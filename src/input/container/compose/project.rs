@@ -11,13 +11,14 @@ use super::{
     interpolation::{Definitions, Interpolator},
 };
 use crate::{
-    base::rule_id,
-    base::source::{Source, normalize_path},
-    input::client::{Problem, UnreadSource, Workload},
-    input::container::{
-        env_var::{EnvLayer, EnvVar},
-        environment::ContainerSpec,
-        neighbours::Neighbours,
+    base::{
+        rule_id,
+        source::{Source, normalize_path},
+    },
+    input::{
+        client::{Problem, UnreadSource, Workload},
+        container::{env_var::EnvLayer, environment::ContainerSpec, neighbours::Neighbours},
+        syntax::variables::EnvVar,
     },
 };
 

@@ -3,13 +3,14 @@
 //! Sources: `docker-entrypoint.sh` of Debezium's connect-base 3.0, `configure` of Confluent's
 //! kafka-connect-base, and Bitnami's `libkafka.sh`.
 
-use super::images::Image;
 use crate::{
-    base::rule_id,
-    base::version::VersionSet,
-    input::client::Problem,
-    input::container::{Part, env_var::ContainerEnv},
-    input::document::{ClientKind, FrameworkDefault, FrameworkSetting},
+    base::{rule_id, version::VersionSet},
+    input::{
+        client::Problem,
+        container::{Part, env_var::ContainerEnv},
+        document::{ClientKind, FrameworkDefault, FrameworkSetting},
+        syntax::variables::images::Image,
+    },
 };
 
 const JSON_CONVERTER: &str = "org.apache.kafka.connect.json.JsonConverter";

@@ -3,13 +3,13 @@
 
 use std::borrow::Cow;
 
-use super::{images::Image, spec::ContainerSpec};
+use super::spec::ContainerSpec;
 use crate::input::{
-    container::{
-        Part,
-        env_var::{ContainerEnv, EnvVar},
+    container::{Part, env_var::ContainerEnv},
+    syntax::{
+        tree::{Content, Node},
+        variables::{EnvVar, images::Image},
     },
-    syntax::tree::{Content, Node},
 };
 
 /// The key under which Confluent's Helm charts list settings that they convert to variables.

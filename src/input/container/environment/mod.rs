@@ -6,21 +6,16 @@
 
 mod entrypoint;
 mod generic;
-mod images;
 mod spec;
 mod tags;
 mod workload;
 
 use std::borrow::Cow;
 
-use super::{
-    Part,
-    env_var::{ContainerEnv, EnvVar},
-};
-use crate::base::source::Span;
+use super::{Part, env_var::ContainerEnv};
+use crate::{base::source::Span, input::syntax::variables::EnvVar};
 
 pub(super) use generic::{OVERRIDES, find_environments};
-pub(crate) use images::Image;
 pub(super) use spec::ContainerSpec;
 pub(crate) use tags::release as release_in_image;
 pub(super) use workload::read_workload;

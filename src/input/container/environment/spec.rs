@@ -5,7 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{entrypoint, images::Image, tags};
+use super::{entrypoint, tags};
 use crate::{
     base::{
         source::{Source, Span},
@@ -15,13 +15,17 @@ use crate::{
         client::{Problem, Workload},
         container::{
             LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part, SETTING_ARGUMENTS,
-            env_var::{ContainerEnv, EnvLayer, EnvVar},
+            env_var::{ContainerEnv, EnvLayer},
             module_link::{arguments, has_unknown_options, is_setting_name},
             mounts::is_application_file,
             resources::overridden_keys,
         },
         document::{ClientKind, FrameworkSetting, Gap, GapKind, UNKNOWN},
-        syntax::{properties, tree::is_properties},
+        syntax::{
+            properties,
+            tree::is_properties,
+            variables::{EnvVar, images::Image},
+        },
     },
 };
 

@@ -2,7 +2,10 @@
 
 use crate::{
     base::{text::is_digits, version::VersionSet},
-    input::document::{DeclaredReleases, UNKNOWN},
+    input::{
+        document::{DeclaredReleases, UNKNOWN},
+        syntax::variables::images::split_tag,
+    },
     kafka::{apache_release_for_platform, releases_beginning_with},
 };
 
@@ -62,15 +65,6 @@ const DEBEZIUM: [(&str, &str); 26] = [
     ("3.6", "4.3.0"),
     ("3.7", "4.3.0"),
 ];
-
-/// Splits an image reference into its name and tag, such as `registry:5000/apache/kafka` and `3.9.1`.
-pub(super) fn split_tag(image: &str) -> (&str, Option<&str>) {
-    let image = image.split('@').next().unwrap_or_default();
-    let start = image.rfind('/').map_or(0, |slash| slash + 1);
-    image[start..]
-        .find(':')
-        .map_or((image, None), |colon| (&image[..start + colon], Some(&image[start + colon + 1..])))
-}
 
 /// Returns the Kafka releases that an image's tag implies. Returns `None` for `latest`, for a tag that comes
 /// from a variable, and for unknown vendors, whose version numbers are unrelated.

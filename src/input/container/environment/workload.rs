@@ -7,12 +7,12 @@ use crate::input::{
     client::{Host, UnreadSource, Workload},
     container::{
         ModuleLink, Neighbours, Part,
-        env_var::{ContainerEnv, EnvLayer, EnvVar},
+        env_var::{ContainerEnv, EnvLayer},
         mounts::mounted_files,
         resources::{ResourceRef, containers, pod_items, pod_specs},
     },
     document::UNKNOWN,
-    syntax::tree::Node,
+    syntax::{tree::Node, variables::EnvVar},
 };
 
 /// The length limit for an expanded value. Once it is exceeded, further `$(NAME)` references are treated as

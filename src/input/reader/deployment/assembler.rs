@@ -26,11 +26,12 @@ use crate::{
         application::{self, bind_applications},
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient, ParsedFile},
-        container::{Deployment, EnvVar, report_shared_ids},
+        container::{Deployment, report_shared_ids},
         document::ClientKind,
         env, hocon,
         layout::{FileType, is_candidate},
         overlays::is_patch,
+        syntax::variables::EnvVar,
         yaml,
     },
 };

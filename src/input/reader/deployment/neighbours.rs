@@ -17,16 +17,19 @@ use super::{
 };
 use crate::{
     base::source::Source,
-    input::assembly::Files,
-    input::container::{
-        Companion, ComposeFile, ConnectCluster, EnvVar, ModuleQuery, Neighbours, ResourceRef,
-        VariableSources, defined_resources, is_address_name, is_setting_name,
+    input::{
+        assembly::Files,
+        container::{
+            Companion, ComposeFile, ConnectCluster, ModuleQuery, Neighbours, ResourceRef, VariableSources,
+            defined_resources, is_address_name, is_setting_name,
+        },
+        document::UNKNOWN,
+        env,
+        evidence::mentions,
+        overlays::is_patch,
+        syntax::variables::EnvVar,
+        yaml,
     },
-    input::document::UNKNOWN,
-    input::env,
-    input::evidence::mentions,
-    input::overlays::is_patch,
-    input::yaml,
     kafka::is_secret_key,
 };
 

@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-use super::tags::split_tag;
 use crate::input::document::ClientKind;
 
 /// The scheme by which variable names are converted to keys.
@@ -24,9 +23,9 @@ pub(crate) struct Image {
     /// hyphen.
     name: &'static str,
     /// The kind of Kafka process that the image runs.
-    pub(super) reader: ClientKind,
+    pub(crate) reader: ClientKind,
     /// The prefix of variables that are settings, such as `CONNECT_`.
-    pub(super) prefix: &'static str,
+    pub(crate) prefix: &'static str,
     naming: Naming,
     /// The variables that are settings despite having no prefix, each with its key.
     unprefixed: &'static [(&'static str, &'static str)],
@@ -136,7 +135,7 @@ const fn broker_image(name: &'static str, prefix: &'static str, naming: Naming) 
 
 impl Image {
     /// Identifies an image by its name or, if that is unknown, by the names of its variables.
-    pub(super) fn identify(image: &str, variables: &[&str]) -> Option<Self> {
+    pub(crate) fn identify(image: &str, variables: &[&str]) -> Option<Self> {
         if let Some(modelled) = IMAGES.into_iter().find(|modelled| modelled.matches_reference(image)) {
             return Some(modelled);
         }
@@ -158,19 +157,19 @@ impl Image {
     }
 
     /// Whether the start script of the named image is modelled.
-    pub(in crate::input::container) fn is_known(image: &str) -> bool {
+    pub(crate) fn is_known(image: &str) -> bool {
         IMAGES.into_iter().any(|modelled| modelled.matches_reference(image))
     }
 
     /// Whether the image builds its configuration from variables alone. Other images add them to a file that
     /// already has settings.
-    pub(super) fn uses_only_variables(self) -> bool {
+    pub(crate) fn uses_only_variables(self) -> bool {
         self.naming == Naming::Confluent
     }
 
     /// Whether the container exits if a port or host variable is set (`configure` of Confluent's images, 3.2
     /// to 8.4).
-    pub(super) fn rejects_port_variables(self) -> bool {
+    pub(crate) fn rejects_port_variables(self) -> bool {
         self.reader == ClientKind::Broker && self.name.starts_with("cp-")
     }
 
@@ -181,18 +180,18 @@ impl Image {
         alias.map(|(name, _)| (*name).to_owned()).or_else(|| self.prefixed_variable(key))
     }
 
-    pub(super) fn is_debezium_worker(self) -> bool {
+    pub(crate) fn is_debezium_worker(self) -> bool {
         self.name.starts_with("debezium/connect")
     }
 
     /// Returns the variables that the image accepts without its prefix, each with its key.
-    pub(super) fn aliases(self) -> impl Iterator<Item = (String, String)> {
+    pub(crate) fn aliases(self) -> impl Iterator<Item = (String, String)> {
         let short_names = if self.prefix == BITNAMI_PREFIX { BITNAMI_ALIASES } else { &[] };
         let short = short_names.iter().map(move |name| (format!("KAFKA_{name}"), self.naming.key(name)));
         self.unprefixed.iter().map(|&(name, key)| (name.to_owned(), key.to_owned())).chain(short)
     }
 
-    pub(super) fn prefixed_variable(self, key: &str) -> Option<String> {
+    pub(crate) fn prefixed_variable(self, key: &str) -> Option<String> {
         let variable = format!("{}{}", self.prefix, self.naming.variable(key));
         let is_name = variable.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
         (is_name && self.key(&variable)? == key).then_some(variable)
@@ -212,7 +211,7 @@ impl Image {
     }
 
     /// Returns the Kafka key that a variable sets, if it is a setting.
-    pub(super) fn key(self, variable: &str) -> Option<Cow<'static, str>> {
+    pub(crate) fn key(self, variable: &str) -> Option<Cow<'static, str>> {
         if let Some((_, key)) = self.unprefixed.iter().find(|(name, _)| *name == variable) {
             return Some((*key).into());
         }
@@ -246,6 +245,15 @@ impl Naming {
         };
         name.to_ascii_uppercase()
     }
+}
+
+/// Splits an image reference into its name and tag, such as `registry:5000/apache/kafka` and `3.9.1`.
+pub(crate) fn split_tag(image: &str) -> (&str, Option<&str>) {
+    let image = image.split('@').next().unwrap_or_default();
+    let start = image.rfind('/').map_or(0, |slash| slash + 1);
+    image[start..]
+        .find(':')
+        .map_or((image, None), |colon| (&image[..start + colon], Some(&image[start + colon + 1..])))
 }
 
 #[cfg(test)]
