@@ -11,8 +11,8 @@ pub mod client;
 #[cfg(feature = "tree-sitter")]
 pub(crate) mod code;
 pub(crate) mod config_source;
-pub(crate) mod container;
 pub(crate) mod declared;
+pub(crate) mod deployments;
 pub mod document;
 pub(crate) mod env;
 pub(crate) mod evidence;

@@ -9,7 +9,7 @@ use crate::{
     input::{
         client::{Host, LayerValue, to_dotted_key},
         config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
-        container::has_unit,
+        deployments::container::has_unit,
         document::{ClientKind, Syntax},
     },
     kafka::{DeliveryUse, KeyId, key},

@@ -17,7 +17,7 @@ use crate::{
     input::{
         client::{ApplicationFacts, Client, ClientLayer, LayerSetting, LayeredClient, ParsedFile, attach},
         config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
-        container::Deployment,
+        deployments::container::Deployment,
         document::{ClientKind, Document, Gap},
     },
 };

@@ -20,7 +20,7 @@ use crate::{
         config_source::{
             ConfigFile, LaunchContext, are_outside_locations, is_yaml, known_text, split_list, variable_name,
         },
-        container::{ModuleLink, SETTING_ARGUMENTS, is_address_name, is_setting_name},
+        deployments::container::{ModuleLink, SETTING_ARGUMENTS, is_address_name, is_setting_name},
         layout::{MAIN_RESOURCES, MAIN_SOURCES},
     },
 };

@@ -14,7 +14,7 @@ use crate::input::{
         ConfigFile, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, is_application_file,
         known_text, split_list, variable_name,
     },
-    container::{LoadedMounts, MountedFile, SETTING_ARGUMENTS, is_setting_name},
+    deployments::container::{LoadedMounts, MountedFile, SETTING_ARGUMENTS, is_setting_name},
     document::UNKNOWN,
 };
 

@@ -16,7 +16,7 @@ use crate::{
     base::source::Source,
     input::{
         client::ParsedFile,
-        container::{Contents, Definitions, Interpolator, Part, Variable, variables},
+        deployments::container::{Contents, Definitions, Interpolator, Part, Variable, variables},
         document::{Gap, GapKind, Grammar, Limit, MAX_OFFSET, Syntax, UNKNOWN, unparsed_document},
         syntax::{grammar_context::GrammarContext, variables::EnvVar},
     },

@@ -22,7 +22,7 @@ use crate::{
     input::{
         assembly::Files,
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, OverlaidValue},
-        container::{Contents, Deployment, Part, has_unit, infer_client_kind},
+        deployments::container::{Contents, Deployment, Part, has_unit, infer_client_kind},
         document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Syntax},
         syntax::variables::EnvVar,
     },

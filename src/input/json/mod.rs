@@ -20,7 +20,7 @@ use crate::{
     base::source::{Source, Span},
     input::{
         client::ParsedFile,
-        container::{Contents, connectors},
+        deployments::container::{Contents, connectors},
         document::{Limit, MAX_OFFSET, Syntax, SyntaxKind, SyntaxProblem, unparsed_document},
         syntax::tree::Node,
     },

@@ -22,7 +22,7 @@ use crate::{
         assembly::{Assembler, Assembly, Files},
         client::{Caveat, ClientLayer, Inference, LayerSetting, LayeredClient, UnreadSource},
         config_source::is_yaml,
-        container::NoNeighbours,
+        deployments::container::NoNeighbours,
         document::{ClientKind, Gap, GapKind},
         evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
         yaml::read_deployment,

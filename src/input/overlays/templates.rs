@@ -9,9 +9,11 @@ use super::{
 };
 use crate::{
     base::source::Source,
-    input::assembly::Files,
-    input::container::is_jmx_exporter_config,
-    input::evidence::{has_client_settings, mentions, words},
+    input::{
+        assembly::Files,
+        deployments::container::is_jmx_exporter_config,
+        evidence::{has_client_settings, mentions, words},
+    },
 };
 
 /// The kinds of resource that configure no client.

@@ -29,7 +29,7 @@ use crate::{
     input::{
         application::{bind_applications, bind_env_file, has_application_file_name},
         client::{ParsedFile, attach},
-        container::{Neighbours, NoNeighbours},
+        deployments::container::{Neighbours, NoNeighbours},
         env, json, yaml,
     },
 };

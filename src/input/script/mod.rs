@@ -14,7 +14,7 @@ use self::word::ShellText;
 use crate::{
     base::source::{Source, Span},
     input::{
-        container::{Contents, Deployment, Part, connectors},
+        deployments::container::{Contents, Deployment, Part, connectors},
         document::{Gap, GapKind, Limit, MAX_OFFSET, Syntax},
         json,
         syntax::tree::{Content, Member, Node},

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     base::source::Source,
     input::{
-        container::{
+        deployments::container::{
             Contents, Deployment, Neighbours, Part, ResourceRef, application_maps, find_clients,
             find_clients_with_neighbours, read_top_level_keys,
         },

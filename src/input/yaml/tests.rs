@@ -3,7 +3,7 @@ use crate::{
     base::source::Source,
     input::{
         client::{Client, FileChange, ParsedFile},
-        container::NoNeighbours,
+        deployments::container::NoNeighbours,
         document::{Change, NewEntry, Syntax, SyntaxKind},
     },
 };

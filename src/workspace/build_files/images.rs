@@ -7,7 +7,7 @@ use super::{
     files::BuildFileCache,
     pattern::is_dockerfile,
 };
-use crate::input::container::release_in_image;
+use crate::input::deployments::container::release_in_image;
 
 /// Returns the Kafka release of each Dockerfile in a directory. Files with several releases are skipped.
 pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {

@@ -22,8 +22,8 @@ use crate::{
     },
     input::{
         assembly::{AssembledFile, Assembly, Files, merge_into},
-        container::id_on_shared_brokers,
         declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
+        deployments::container::id_on_shared_brokers,
         reader::has_keys_beside_framework,
     },
 };

@@ -6,7 +6,7 @@ use crate::{
     base::rule_id,
     input::{
         client::{LayeredClient, Problem},
-        container::id_on_shared_brokers,
+        deployments::container::id_on_shared_brokers,
     },
     model::effective::is_placeholder,
 };

@@ -15,7 +15,7 @@ use crate::{
         assembly::Files,
         client::{ApplicationFacts, ClientLayer, LayerValue, LayeredClient},
         code::{build::ModuleListing, keys::is_delivery_key, module::Module},
-        container::is_address_name,
+        deployments::container::is_address_name,
     },
 };
 

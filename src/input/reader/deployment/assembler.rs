@@ -26,7 +26,7 @@ use crate::{
         application::{self, bind_applications},
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient, ParsedFile},
-        container::{Deployment, report_shared_ids},
+        deployments::container::{Deployment, report_shared_ids},
         document::ClientKind,
         env, hocon,
         layout::{FileType, is_candidate},

@@ -8,17 +8,18 @@ use std::{
 };
 
 use super::project_tree::has_modules;
-use crate::{
-    base::source::Source,
-    base::vfs::FileKind,
-    input::assembly::Files,
-    input::container::{
-        ConnectCluster, ResourceRef, VariableSources, env_from_references, mounted_config_map_overrides,
-    },
-    input::evidence::has_client_settings,
-    input::yaml,
-};
 pub(super) use crate::{base::source::file_name, input::config_source::is_yaml};
+use crate::{
+    base::{source::Source, vfs::FileKind},
+    input::{
+        assembly::Files,
+        deployments::container::{
+            ConnectCluster, ResourceRef, VariableSources, env_from_references, mounted_config_map_overrides,
+        },
+        evidence::has_client_settings,
+        yaml,
+    },
+};
 
 /// Conventional names of subdirectories that contain the deployment files for their parent directory.
 pub(super) const DEPLOYMENT_DIRECTORIES: [&str; 12] = [

@@ -20,7 +20,7 @@ use crate::{
         assembly::{Assembly, Files},
         client::{LayerSetting, LayeredClient},
         config_source::EXTENSIONS,
-        container::{Deployment, report_shared_ids},
+        deployments::container::{Deployment, report_shared_ids},
         document::{ContainerId, Gap, GapKind},
         layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
         yaml,

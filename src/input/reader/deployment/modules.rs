@@ -13,7 +13,7 @@ use crate::input::{
     application::written_names,
     assembly::Files,
     config_source::relaxed_name,
-    container::ModuleQuery,
+    deployments::container::ModuleQuery,
     layout::{MAIN_RESOURCES, artifact_name, is_runnable},
 };
 

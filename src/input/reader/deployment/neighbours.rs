@@ -19,7 +19,7 @@ use crate::{
     base::source::Source,
     input::{
         assembly::Files,
-        container::{
+        deployments::container::{
             Companion, ComposeFile, ConnectCluster, ModuleQuery, Neighbours, ResourceRef, VariableSources,
             defined_resources, is_address_name, is_setting_name,
         },

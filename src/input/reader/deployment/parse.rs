@@ -6,7 +6,7 @@ use super::{
     directory::{extension, is_yaml, scan},
     neighbours::DeploymentNeighbours,
 };
-use crate::input::{assembly::Files, container::Deployment, hocon, script, yaml};
+use crate::input::{assembly::Files, deployments::container::Deployment, hocon, script, yaml};
 
 /// Parses and caches the deployment in a file. Returns `None` if it is not a deployment file.
 pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> {

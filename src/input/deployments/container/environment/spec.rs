@@ -13,7 +13,7 @@ use crate::{
     },
     input::{
         client::{Problem, Workload},
-        container::{
+        deployments::container::{
             LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part, SETTING_ARGUMENTS,
             env_var::{ContainerEnv, EnvLayer},
             module_link::{arguments, has_unknown_options, is_setting_name},

@@ -9,7 +9,7 @@ use super::scalar::reformat;
 use crate::{
     base::source::{Source, Span, normalize_path},
     input::{
-        container::env_var::{ContainerEnv, EnvLayer},
+        deployments::container::env_var::{ContainerEnv, EnvLayer},
         document::{Limit, Syntax},
         syntax::{
             tree::{Content, Member, MergeTag, MergeTags, Node},

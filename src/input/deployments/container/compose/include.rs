@@ -8,8 +8,10 @@ use super::{
 };
 use crate::{
     base::source::normalize_path,
-    input::container::env_var::EnvLayer,
-    input::document::{Gap, Limit},
+    input::{
+        deployments::container::env_var::EnvLayer,
+        document::{Gap, Limit},
+    },
 };
 
 const FILES: Limit = Limit::new(256, "included files in one Compose project");

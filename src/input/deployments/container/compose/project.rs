@@ -17,7 +17,7 @@ use crate::{
     },
     input::{
         client::{Problem, UnreadSource, Workload},
-        container::{env_var::EnvLayer, environment::ContainerSpec, neighbours::Neighbours},
+        deployments::container::{env_var::EnvLayer, environment::ContainerSpec, neighbours::Neighbours},
         syntax::variables::EnvVar,
     },
 };

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     base::sort::sorted_unique,
     input::{
-        container::{
+        deployments::container::{
             Part,
             environment::ContainerSpec,
             neighbours::{Companion, Neighbours},
@@ -24,7 +24,7 @@ use crate::{
     },
 };
 
-pub(in crate::input::container) fn read_compose_services<'a>(
+pub(in crate::input::deployments::container) fn read_compose_services<'a>(
     root: &Node<'_>,
     tags: &MergeTags,
     neighbours: &dyn Neighbours,

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::{input::container::Part, input::document::ClientKind};
+use crate::input::{deployments::container::Part, document::ClientKind};
 
 /// The keys that list a broker's controllers or `ZooKeeper` servers, and so identify its cluster.
 const QUORUM_KEYS: [&str; 3] =

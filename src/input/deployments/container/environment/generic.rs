@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use super::spec::ContainerSpec;
 use crate::input::{
-    container::{Part, env_var::ContainerEnv},
+    deployments::container::{Part, env_var::ContainerEnv},
     syntax::{
         tree::{Content, Node},
         variables::{EnvVar, images::Image},
@@ -13,10 +13,10 @@ use crate::input::{
 };
 
 /// The key under which Confluent's Helm charts list settings that they convert to variables.
-pub(in crate::input::container) const OVERRIDES: &str = "configurationOverrides";
+pub(in crate::input::deployments::container) const OVERRIDES: &str = "configurationOverrides";
 
 /// Finds the workers, brokers and applications that are configured by variables anywhere in a document.
-pub(in crate::input::container) fn find_environments<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
+pub(in crate::input::deployments::container) fn find_environments<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
     let mut parts = Vec::new();
     collect_variables("", root, &mut parts);
     parts

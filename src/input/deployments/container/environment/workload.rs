@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use super::spec::ContainerSpec;
 use crate::input::{
     client::{Host, UnreadSource, Workload},
-    container::{
+    deployments::container::{
         ModuleLink, Neighbours, Part,
         env_var::{ContainerEnv, EnvLayer},
         mounts::mounted_files,
@@ -23,7 +23,7 @@ const MAX_LENGTH: usize = 1 << 16;
 type ResourceLookup<'l> = &'l dyn Fn(&ResourceRef) -> Option<Vec<EnvVar>>;
 
 /// Reads the workers, brokers and applications that run in a workload's containers.
-pub(in crate::input::container) fn read_workload<'a>(
+pub(in crate::input::deployments::container) fn read_workload<'a>(
     root: &Node<'_>,
     lookup: ResourceLookup<'_>,
     is_alone: bool,

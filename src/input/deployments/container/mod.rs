@@ -4,7 +4,7 @@
 //! [`Part`] for each client, worker or broker in it. [`Contents`] turns the parts into a `ParsedFile`, or into a
 //! `Deployment` of layered clients (`assemble.rs`). Start with `find_clients_with_neighbours` in `clients.rs`.
 
-pub(super) mod application_maps;
+pub(in crate::input) mod application_maps;
 mod assemble;
 mod clients;
 mod compose;

@@ -7,7 +7,7 @@ use crate::{
     base::{rule_id, version::VersionSet},
     input::{
         client::Problem,
-        container::{Part, env_var::ContainerEnv},
+        deployments::container::{Part, env_var::ContainerEnv},
         document::{ClientKind, FrameworkDefault, FrameworkSetting},
         syntax::variables::images::Image,
     },

@@ -6,7 +6,7 @@ use crate::{
     base::{rule_id, text::join_and, version::VersionSet},
     input::{
         client::Problem,
-        container::Part,
+        deployments::container::Part,
         document::{FrameworkDefault, FrameworkSetting, SyntaxKind, SyntaxProblem, UNKNOWN},
         syntax::tree::Node,
     },
@@ -15,7 +15,7 @@ use crate::{
 const OPERATOR: &str = "set by the Strimzi operator";
 
 /// The fields that the `v1` API requires, each with its setting and its default in earlier APIs.
-pub(in crate::input::container) const IDENTITY_FIELDS: [(&str, &str, &str); 4] = [
+pub(in crate::input::deployments::container) const IDENTITY_FIELDS: [(&str, &str, &str); 4] = [
     ("groupId", "group.id", "connect-cluster"),
     ("configStorageTopic", "config.storage.topic", "connect-cluster-configs"),
     ("offsetStorageTopic", "offset.storage.topic", "connect-cluster-offsets"),

@@ -1,0 +1,3 @@
+//! Reads the clients of containers, operators and connectors, and those that `ackward.toml` declares.
+
+pub(crate) mod container;
