@@ -11,7 +11,6 @@ pub mod client;
 #[cfg(feature = "tree-sitter")]
 pub(crate) mod code;
 pub(crate) mod config_source;
-pub(crate) mod declared;
 pub(crate) mod deployments;
 pub mod document;
 pub(crate) mod env;

@@ -15,7 +15,7 @@ use crate::{
     input::{
         assembly::{AssembledFile, Assembly, Files, WorkerLink, merge},
         client::{LayerSetting, LayeredClient},
-        declared::DeclaredBlock,
+        deployments::declared::DeclaredBlock,
         evidence::only_configures_tests,
         reader::ASSEMBLERS,
     },

@@ -40,7 +40,7 @@ use crate::{
     input::{
         assembly::{AssembledFile, Files, ProjectInfo as _},
         client::{Client, ParsedFile},
-        declared::DeclaredBlock,
+        deployments::declared::DeclaredBlock,
         document::{Syntax, unparsed_document},
         overlays::{files_used_by, templates_filled_by},
         reader,

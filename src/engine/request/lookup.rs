@@ -27,7 +27,7 @@ use crate::{
     engine::{error::Error, notices::Notices},
     input::{
         assembly::{EditorTexts, Files},
-        declared::Layout,
+        deployments::declared::Layout,
         layout::{SourceSet, is_in_test_environment},
         named_values::NamedValues,
     },

@@ -11,7 +11,7 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::normalize_path,
     engine::error::Error,
-    input::{declared::DeclaredBlock, layout::SourceSet},
+    input::{deployments::declared::DeclaredBlock, layout::SourceSet},
     kafka::Role,
     workspace::project::{Pipeline, Spanned},
 };

@@ -19,7 +19,7 @@ use crate::{
         assumed::{Doubt, DoubtKind},
         inventory::Inventory,
     },
-    input::declared::DeclaredBlock,
+    input::deployments::declared::DeclaredBlock,
     kafka::key,
 };
 

@@ -20,7 +20,7 @@ use crate::{
     },
     input::{
         assembly::{ConfigServer, DeclaredService},
-        declared::DeclaredBlock,
+        deployments::declared::DeclaredBlock,
         layout::is_test_path,
     },
     kafka::KeyId,

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::{error::ProjectError, spanned::Spanned};
 use crate::{
     base::source::Source,
-    input::declared::{DeclaredBlock, Pattern},
+    input::deployments::declared::{DeclaredBlock, Pattern},
 };
 
 /// The properties files that clients load, and the prefixes of their keys.

@@ -12,7 +12,7 @@ use crate::{
         source::{Source, Span, escaped},
         spelling,
     },
-    input::{declared::DeclaredBlock, document::ServiceName},
+    input::{deployments::declared::DeclaredBlock, document::ServiceName},
 };
 
 /// The files and clients of a run that one configuration file can select. Paths are absolute.

@@ -11,7 +11,7 @@ use crate::{
     engine::request::lookup::Lookup,
     input::{
         assembly::Files,
-        declared::DerivedBlock,
+        deployments::declared::DerivedBlock,
         layout::{LoadRank, role_of_defaults},
     },
 };

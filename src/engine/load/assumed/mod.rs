@@ -1,7 +1,7 @@
 //! Derives the `[[properties]]` blocks that a repository's layout suggests. They are then used as if they were written,
 //! so no later step has a second kind of client.
 //!
-//! `survey` finds the fragments, `input/declared/derive` turns them into blocks, and `doubt` decides where the assumption
+//! `survey` finds the fragments, `input/deployments/declared/derive` turns them into blocks, and `doubt` decides where the assumption
 //! must not pass. The blocks depend on the whole project, and never on the files that a run has requested.
 
 mod doubt;
@@ -28,7 +28,7 @@ use crate::{
     engine::request::lookup::Lookup,
     input::{
         assembly::{Files, ProjectInfo as _},
-        declared::{DeclaredBlock, DerivedBlock, Layout, derive_blocks},
+        deployments::declared::{DeclaredBlock, DerivedBlock, Layout, derive_blocks},
         layout::is_properties,
     },
 };

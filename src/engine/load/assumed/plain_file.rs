@@ -7,7 +7,7 @@ use crate::{
     input::{
         assembly::Files,
         client::split_own_name,
-        declared::is_kafka_key,
+        deployments::declared::is_kafka_key,
         document::{Entry, Syntax},
         evidence::Weakening,
     },

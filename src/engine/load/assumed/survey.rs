@@ -24,7 +24,7 @@ use crate::{
     },
     input::{
         assembly::{AssembledFile, Files},
-        declared::{LayerFile, Layout, LoadedLast},
+        deployments::declared::{LayerFile, Layout, LoadedLast},
         layout::{
             LoadRank, MAX_DIRECTORIES_ELSEWHERE, Walk, is_properties, possible_bases, reach_of_base,
             role_of_defaults,

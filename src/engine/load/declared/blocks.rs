@@ -15,7 +15,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        declared::{Ambiguity, DeclaredBlock, DeclaredClients, DeclaredFiles},
+        deployments::declared::{Ambiguity, DeclaredBlock, DeclaredClients, DeclaredFiles},
     },
     workspace::project::ProjectError,
 };

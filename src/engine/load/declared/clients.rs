@@ -28,7 +28,7 @@ use crate::{
             Client, ClientEntry, ClientLayer, DeclaredClient, DeclaredFile, LayerSetting, LayeredClient,
             ParsedFile, VaryingKey, flatten_alone,
         },
-        declared::{DeclaredBlock, DeclaredFiles, LoadOrder, as_intended, is_kafka_key},
+        deployments::declared::{DeclaredBlock, DeclaredFiles, LoadOrder, as_intended, is_kafka_key},
         document::{Gap, GapKind, Syntax},
     },
     kafka::{KeyId, Role},

@@ -22,8 +22,10 @@ use crate::{
     },
     input::{
         assembly::{AssembledFile, Assembly, Files, merge_into},
-        declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
-        deployments::container::id_on_shared_brokers,
+        deployments::{
+            container::id_on_shared_brokers,
+            declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
+        },
         reader::has_keys_beside_framework,
     },
 };

@@ -6,7 +6,9 @@ use crate::{
     engine::request::{files::named_input, lookup::Lookup},
     input::{
         assembly::Files,
-        declared::{DeclaredBlock, DeclaredClients, DeclaredFiles, LoadOrder, has_key, is_kafka_key},
+        deployments::declared::{
+            DeclaredBlock, DeclaredClients, DeclaredFiles, LoadOrder, has_key, is_kafka_key,
+        },
     },
     workspace::project::{FILE_NAME, ProjectError},
 };

@@ -6,15 +6,16 @@ use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::{config::FailOn, layers::Project, selection::Selection, settings::Settings};
 use crate::{
-    analysis::finding::Severity,
-    analysis::rows::Requirement,
-    analysis::rule::{
-        Rule, ValueConstraint, definition::FileRule, demands::MIN_CLIENT, former_ids::FormerId,
+    analysis::{
+        finding::Severity,
+        rows::Requirement,
+        rule::{Rule, ValueConstraint, definition::FileRule, demands::MIN_CLIENT, former_ids::FormerId},
     },
-    base::text::{and_more, join_and},
-    base::version::{Family, Version},
-    input::declared::DeclaredBlock,
-    input::document::ServiceName,
+    base::{
+        text::{and_more, join_and},
+        version::{Family, Version},
+    },
+    input::{deployments::declared::DeclaredBlock, document::ServiceName},
     kafka::{DeliveryGuarantee, Role},
 };
 

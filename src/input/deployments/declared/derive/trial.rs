@@ -9,7 +9,9 @@ use std::{
 use super::layout::{Layout, LoadedLast, MergedLayers};
 use crate::{
     base::stage::means_production,
-    input::declared::{DeclaredBlock, DeclaredClients, DeclaredFiles, LoadOrder, has_key, is_kafka_key},
+    input::deployments::declared::{
+        DeclaredBlock, DeclaredClients, DeclaredFiles, LoadOrder, has_key, is_kafka_key,
+    },
     kafka::Role,
 };
 
