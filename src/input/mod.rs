@@ -27,7 +27,6 @@ pub(crate) mod overlays;
 pub(crate) mod ownership;
 pub(crate) mod quarkus;
 pub mod reader;
-pub(crate) mod script;
 pub(crate) mod spring;
 pub(crate) mod syntax;
 pub(crate) mod vendored;

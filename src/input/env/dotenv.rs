@@ -5,7 +5,7 @@
 use crate::{base::source::Span, input::syntax::variables::EnvVar};
 
 /// Parses an environment file. Returns its variables, and the spans of comments and unparsable lines.
-pub(super) fn parse(text: &str, is_raw: bool) -> (Vec<EnvVar>, Vec<Span>) {
+pub(crate) fn parse(text: &str, is_raw: bool) -> (Vec<EnvVar>, Vec<Span>) {
     let mut variables = Vec::new();
     let mut comments = Vec::new();
     let mut rest = text.trim_start_matches('\u{feff}').trim_start();
@@ -77,7 +77,7 @@ fn decode_quoted(text: &str) -> Option<(String, usize)> {
 }
 
 /// Whether a line ends with CR alone, which Compose only accepts after a closing quote.
-pub(super) fn has_bare_carriage_return(text: &str) -> bool {
+pub(crate) fn has_bare_carriage_return(text: &str) -> bool {
     text.lines().any(|line| line.trim_end().contains('\r'))
 }
 

@@ -4,17 +4,17 @@ use super::quotes::find_closing_quote;
 use crate::{base::source::Span, input::syntax::variables::EnvVar};
 
 /// Whether a file name denotes a systemd service or Podman container unit.
-pub(super) fn is_unit_file_name(name: &str) -> bool {
+pub(crate) fn is_unit_file_name(name: &str) -> bool {
     [".service", ".container"].iter().any(|extension| name.ends_with(extension))
 }
 
 /// Returns the value of an `Image=` line.
-pub(super) fn parse_image(line: &str) -> Option<&str> {
+pub(crate) fn parse_image(line: &str) -> Option<&str> {
     line.trim().strip_prefix("Image=")
 }
 
 /// Returns the variables of a unit, and the spans of its other lines.
-pub(super) fn parse(text: &str) -> (Vec<EnvVar>, Vec<Span>) {
+pub(crate) fn parse(text: &str) -> (Vec<EnvVar>, Vec<Span>) {
     let mut variables = Vec::new();
     let mut others = Vec::new();
     let mut start = 0;

@@ -32,7 +32,7 @@ pub(crate) fn has_hocon_extension(path: &Path) -> bool {
 
 /// Whether a file may have a HOCON `include`, as a quick test before parsing. Other `.conf` formats do not
 /// quote their includes.
-pub(super) fn may_have_includes(source: &Source) -> bool {
+pub(crate) fn may_have_includes(source: &Source) -> bool {
     let mut targets = memmem::find_iter(source.bytes(), "include ")
         .map(|at| source.bytes()[at + "include ".len()..].trim_ascii_start());
     targets.any(|target| {
@@ -62,7 +62,7 @@ pub(crate) fn find_includers(path: &Path, files: &Files) -> Vec<PathBuf> {
 }
 
 /// The `reference.conf` that supplies the defaults of an `application.conf` in the same directory.
-pub(super) fn find_reference_conf(path: &Path, files: &Files) -> Option<PathBuf> {
+pub(crate) fn find_reference_conf(path: &Path, files: &Files) -> Option<PathBuf> {
     let reference = path.ends_with(APPLICATION).then(|| path.with_file_name(REFERENCE));
     reference.filter(|reference| files.file_system().is_file(reference))
 }
@@ -97,7 +97,7 @@ impl Includers {
     }
 }
 
-pub(super) fn parse_file(source: &Source) -> Result<HoconFile, Gap> {
+pub(crate) fn parse_file(source: &Source) -> Result<HoconFile, Gap> {
     parse(&source.as_utf8(MAX_OFFSET).0)
 }
 
@@ -155,20 +155,20 @@ impl ModuleResources {
 
 /// A HOCON file whose includes have been replaced by their assignments.
 #[derive(Default)]
-pub(super) struct ExpandedHocon {
-    pub(super) assignments: Vec<Assignment>,
-    pub(super) included: Vec<Source>,
+pub(crate) struct ExpandedHocon {
+    pub(crate) assignments: Vec<Assignment>,
+    pub(crate) included: Vec<Source>,
     /// The unresolved includes, each located at the statement in the root file that leads to it.
-    pub(super) gaps: Vec<Gap>,
+    pub(crate) gaps: Vec<Gap>,
     /// The number of assignments before the last unresolved include, which may override them.
-    pub(super) overridable_count: usize,
-    pub(super) is_circular: bool,
+    pub(crate) overridable_count: usize,
+    pub(crate) is_circular: bool,
     /// The files that are being loaded.
     stack: Vec<PathBuf>,
 }
 
 impl ExpandedHocon {
-    pub(super) fn new(assignments: Vec<Assignment>, path: &Path, files: &Files) -> Self {
+    pub(crate) fn new(assignments: Vec<Assignment>, path: &Path, files: &Files) -> Self {
         let mut expanded = Self::default();
         expanded.add(assignments.clone(), path, files);
         let mut paths =

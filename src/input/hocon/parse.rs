@@ -12,15 +12,15 @@ const PATH_LENGTH: Limit = Limit::new(1000, "bytes in one HOCON path");
 /// A `path = value` assignment. Objects are flattened, so `a { b = 1 }` assigns to `a.b`.
 #[derive(Clone)]
 pub(super) struct Assignment {
-    pub(super) path: String,
+    pub(crate) path: String,
     /// The key as spelt in the assignment, without the path of the enclosing objects.
-    pub(super) key: String,
-    pub(super) key_span: Span,
+    pub(crate) key: String,
+    pub(crate) key_span: Span,
     /// The pieces to concatenate. The items of an array are joined by commas.
     pub(super) value: Vec<Piece>,
-    pub(super) value_span: Span,
+    pub(crate) value_span: Span,
     /// The included file that contains the assignment, or `None` for the root file.
-    pub(super) file: Option<Source>,
+    pub(crate) file: Option<Source>,
 }
 
 impl Assignment {
@@ -50,10 +50,10 @@ pub(super) enum Piece {
 
 #[derive(Default)]
 pub(super) struct HoconFile {
-    pub(super) assignments: Vec<Assignment>,
-    pub(super) comments: Vec<Span>,
+    pub(crate) assignments: Vec<Assignment>,
+    pub(crate) comments: Vec<Span>,
     /// Whether the file uses braces or `${?…}`, which rules out a properties file.
-    pub(super) is_unambiguous: bool,
+    pub(crate) is_unambiguous: bool,
 }
 
 /// Parses a file, or returns the reason why it cannot be checked.

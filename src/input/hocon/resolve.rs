@@ -15,7 +15,7 @@ const WORK: Limit = Limit::new(16_000_000, "steps to resolve HOCON substitutions
 const MAX_CHAIN: usize = 16;
 
 /// The assignments of a file by path, including those inherited through `child = ${parent}`.
-pub(super) struct HoconConfig<'a> {
+pub(crate) struct HoconConfig<'a> {
     /// The assignments to each path, the lowest priority first.
     paths: BTreeMap<String, Vec<&'a Assignment>>,
     /// A map from `child` to `parent` for each `child = ${parent}` assignment.
@@ -24,7 +24,7 @@ pub(super) struct HoconConfig<'a> {
 }
 
 impl<'a> HoconConfig<'a> {
-    pub(super) fn new(assignments: &'a [Assignment]) -> Self {
+    pub(crate) fn new(assignments: &'a [Assignment]) -> Self {
         let mut config = Self { paths: BTreeMap::new(), parents: BTreeMap::new(), work: Cell::new(0) };
         // A substitution sees the final object, so each round copies from the result of the one before.
         for _ in 0..MAX_CHAIN {
@@ -54,7 +54,7 @@ impl<'a> HoconConfig<'a> {
     }
 
     /// Iterates over the paths that start with `prefix`, yielding the rest of each path and its assignments.
-    pub(super) fn children<'s>(
+    pub(crate) fn children<'s>(
         &'s self,
         prefix: &str,
     ) -> impl Iterator<Item = (&'s str, &'s [&'a Assignment])> {
@@ -65,7 +65,7 @@ impl<'a> HoconConfig<'a> {
 
     /// Returns the paths of all objects that `path` or its enclosing objects inherit from, directly or
     /// indirectly.
-    pub(super) fn ancestors(&self, path: &str) -> BTreeSet<&'a str> {
+    pub(crate) fn ancestors(&self, path: &str) -> BTreeSet<&'a str> {
         let enclosing = path.match_indices('.').map(|(dot, _)| &path[..dot]);
         let parent = |path: &str| self.parents.get(path).copied();
         enclosing
@@ -77,12 +77,12 @@ impl<'a> HoconConfig<'a> {
     /// `null`.
     ///
     /// An earlier value stays in effect under `${?VARIABLE}`, unless it is an empty placeholder.
-    pub(super) fn value(&self, assignments: &[&'a Assignment]) -> Option<(&'a Assignment, Option<String>)> {
+    pub(crate) fn value(&self, assignments: &[&'a Assignment]) -> Option<(&'a Assignment, Option<String>)> {
         self.value_at_depth(assignments, 0)
     }
 
     /// Returns a gap if resolving substitutions exceeded the work limit.
-    pub(super) fn exceeded_limit(&self) -> Option<Gap> {
+    pub(crate) fn exceeded_limit(&self) -> Option<Gap> {
         (self.work.get() > WORK.max).then(|| WORK.exceeded())
     }
 

@@ -11,7 +11,7 @@ use crate::{
 };
 
 /// The JSON grammar, with the context of the file that it edits.
-pub(super) struct Json {
+pub(crate) struct Json {
     pub(super) about: GrammarContext,
 }
 

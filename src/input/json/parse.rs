@@ -17,7 +17,7 @@ const MAX_DEPTH: usize = 100;
 const MAX_TOKENS: usize = 1 << 18;
 
 /// The result of parsing a JSON file.
-pub(super) struct ParsedJson<'a> {
+pub(crate) struct ParsedJson<'a> {
     /// The top-level value.
     pub(super) root: Option<Node<'a>>,
     /// The position and cause of the first syntax error, at which a strict parser would stop.
@@ -28,7 +28,7 @@ pub(super) struct ParsedJson<'a> {
 
 /// Parses `text` as strict JSON and records the first syntax error. Returns `None` if it is too long or too
 /// deeply nested to be configuration.
-pub(super) fn parse(text: &str) -> Option<ParsedJson<'_>> {
+pub(crate) fn parse(text: &str) -> Option<ParsedJson<'_>> {
     let mut parser = JsonParser {
         text,
         tokens: Tokens::of(text).peekable(),

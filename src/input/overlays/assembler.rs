@@ -22,10 +22,9 @@ use crate::{
         assembly::{Assembler, Assembly, Files},
         client::{Caveat, ClientLayer, Inference, LayerSetting, LayeredClient, UnreadSource},
         config_source::is_yaml,
-        deployments::container::NoNeighbours,
+        deployments::{container::NoNeighbours, files::yaml_file::read_deployment},
         document::{ClientKind, Gap, GapKind},
         evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
-        yaml::read_deployment,
     },
     kafka::{KeyId, delivery_name_endings},
 };

@@ -29,7 +29,10 @@ use crate::{
     input::{
         application::{bind_applications, bind_env_file, has_application_file_name},
         client::{ParsedFile, attach},
-        deployments::container::{Neighbours, NoNeighbours},
+        deployments::{
+            container::{Neighbours, NoNeighbours},
+            files::{env_file, json_file, yaml_file},
+        },
         env, json, yaml,
     },
 };
@@ -79,21 +82,21 @@ pub(crate) fn parse_with_neighbours(
     }
 
     if is("json") || (!is("ipynb") && json::looks_like_json(source.bytes())) {
-        return json::read(&source);
+        return json_file::read(&source);
     }
 
     if is("yaml") || is("yml") || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
         let deployment = if has_application_file_name(source.file_name()) {
-            yaml::read_custom_maps(&source)
+            yaml_file::read_custom_maps(&source)
         } else {
-            yaml::read_standalone(&source, neighbours)
+            yaml_file::read_standalone(&source, neighbours)
         };
         let (document, clients) = bind_applications(&deployment, &[]);
         return attach(document, clients);
     }
 
     if env::is_env_file_name(source.file_name()) || (source.name() == STDIN && has_only_variables(&source)) {
-        return bind_env_file(&env::read(&source, image));
+        return bind_env_file(&env_file::read(&source, image));
     }
     if let Some(document) = unsupported::read(&source) {
         return document.into();

@@ -34,31 +34,3 @@ pub(super) fn error_message(kind: &ErrorKind) -> String {
     };
     text.to_owned()
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::input::{document::SyntaxKind, yaml::tests::read_yaml};
-
-    #[test]
-    fn common_errors_have_readable_messages() {
-        for (text, expected) in [
-            ("a: 1\nkafka-", "expected a key followed by a colon"),
-            ("a: b: c", "unexpected key (a value that contains `: ` needs quotes)"),
-            ("a: [1, 2", "`[` is not closed"),
-            ("a: \"x", "the quotes are not closed"),
-            ("a: \"x\" y", "unexpected text after the closing quote"),
-            ("a:\n\tb: 1", "YAML does not allow tabs for indentation"),
-            ("a: @b", "an unquoted value cannot start with `@`"),
-            ("a:\n    b: 1\n  c: 2", "expected a key with the same indentation as the keys above"),
-        ] {
-            let text = format!("bootstrap.servers: b:9092\n{text}\n");
-            let file = read_yaml(&text);
-            let problems = file.document().problems(&|_| false);
-            let because = problems.iter().find_map(|problem| match &problem.kind {
-                SyntaxKind::Broken { because } => Some(because.as_str()),
-                _ => None,
-            });
-            assert_eq!(because, Some(expected), "{text}");
-        }
-    }
-}

@@ -19,7 +19,7 @@ use crate::{
 
 /// The grammar for editing one YAML document. Edits inside an embedded properties file are delegated to that
 /// file's grammar.
-pub(super) struct Yaml {
+pub(crate) struct Yaml {
     pub(super) about: GrammarContext,
     /// The embedded properties files, in source order.
     pub(super) embedded: Arc<[Arc<Embedded>]>,

@@ -28,29 +28,29 @@ const MAX_ALIAS_USES: usize = 1 << 10;
 
 /// The result of parsing a YAML file: its document trees, plus the comments, aliases and errors that the
 /// trees do not represent. All spans are offsets into the original text.
-pub(super) struct ParsedYaml<'a> {
+pub(crate) struct ParsedYaml<'a> {
     /// The root node of each document.
-    pub(super) documents: Vec<Node<'a>>,
+    pub(crate) documents: Vec<Node<'a>>,
     /// The position and cause of the first syntax error.
-    pub(super) first_error: Option<(Span, String)>,
+    pub(crate) first_error: Option<(Span, String)>,
     /// The offset of each `#` that the parser rejected because no space precedes it.
     pub(super) joined_comments: Vec<usize>,
     /// The first byte that is not UTF-8.
     pub(super) invalid_byte: Option<(Span, String)>,
     /// The spans of comments and of lines that could not be parsed.
-    pub(super) comments: Vec<Span>,
+    pub(crate) comments: Vec<Span>,
     /// The properties files embedded in scalars.
-    pub(super) embedded: Vec<Arc<Embedded>>,
+    pub(crate) embedded: Vec<Arc<Embedded>>,
     /// Pairs of an anchored node's span and the span of an alias that refers to it.
-    pub(super) alias_uses: Vec<(Span, Span)>,
+    pub(crate) alias_uses: Vec<(Span, Span)>,
     /// The span of the node that each alias refers to. Unlike `alias_uses`, this list is never truncated.
     pub(super) aliased: Vec<Span>,
-    pub(super) tags: MergeTags,
+    pub(crate) tags: MergeTags,
 }
 
 /// Parses a YAML file, or returns the limit that it exceeds. `masked` is `text` with a letter in place of the
 /// opening `@` of each Maven placeholder, and `placeholders` lists their offsets.
-pub(super) fn parse<'a>(
+pub(crate) fn parse<'a>(
     text: &'a str,
     masked: &'a str,
     placeholders: &'a [usize],

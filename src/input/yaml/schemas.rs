@@ -51,7 +51,6 @@ fn top_level_values<'a>(body: &'a str, key: &'static str) -> impl Iterator<Item 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::input::yaml::tests::read_yaml;
 
     const CRD: &str =
         "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nspec:\n  group: kafka\n";
@@ -73,19 +72,6 @@ mod tests {
             "openapi:\n  title: orders\npaths: [a]\n",
         ] {
             assert_eq!(strip_schemas(text), text);
-        }
-    }
-
-    #[test]
-    fn settings_between_schemas_keep_their_positions() {
-        for line_end in ["\n", "\r\n"] {
-            let text = format!("# é\n{CRD}---\n{CONFIG_MAP}--- # next\n{CRD}---\n{CONFIG_MAP}")
-                .replace('\n', line_end);
-            let file = read_yaml(&text);
-            let acks = file.document().entries().filter(|entry| entry.key == "acks");
-            let places: Vec<_> =
-                acks.map(|entry| (entry.line, &text[entry.span().start..entry.span().end])).collect();
-            assert_eq!(places, [(11, "acks=1"), (22, "acks=1")]);
         }
     }
 }

@@ -13,10 +13,10 @@ use crate::base::source::Span;
 const MAX_BLOCK_LINES: usize = 1000;
 
 /// A Helm or Jinja template with its actions masked, so that it parses as YAML with unchanged offsets.
-pub(super) struct MaskedTemplate {
-    pub(super) text: String,
+pub(crate) struct MaskedTemplate {
+    pub(crate) text: String,
     /// The spans that rendering replaces, in order and without overlap.
-    pub(super) holes: Vec<Span>,
+    pub(crate) holes: Vec<Span>,
     /// The sorted offsets at which rendering may add settings.
     insertions: Vec<usize>,
     /// The sorted offsets of the top-level keys.
@@ -47,7 +47,7 @@ pub(super) fn is_template(text: &str) -> bool {
 
 impl MaskedTemplate {
     /// Masks the actions in a template. Returns `None` if an action or a block is not closed.
-    pub(super) fn new(template: &str) -> Option<Self> {
+    pub(crate) fn new(template: &str) -> Option<Self> {
         let actions = find_actions(template)?;
         let mut bytes = template.as_bytes().to_vec();
         for (span, _) in &actions {
@@ -78,7 +78,7 @@ impl MaskedTemplate {
     }
 
     /// Whether rendering the template may add settings to any top-level section that overlaps `span`.
-    pub(super) fn may_add_settings(&self, span: Span) -> bool {
+    pub(crate) fn may_add_settings(&self, span: Span) -> bool {
         let section = |offset: usize| self.sections.partition_point(|start| *start < offset);
         let next = self.insertions.partition_point(|at| section(*at) < section(span.start));
         self.insertions.get(next).is_some_and(|at| section(*at) <= section(span.end))
@@ -86,7 +86,7 @@ impl MaskedTemplate {
 
     /// Returns an offset at which rendering may add a setting to the block whose last key is at `last_key`:
     /// after that key if possible, and otherwise the nearest one before it.
-    pub(super) fn last_insertion(&self, last_key: usize) -> Option<usize> {
+    pub(crate) fn last_insertion(&self, last_key: usize) -> Option<usize> {
         let start = self.text.get(..last_key)?.rfind('\n').map_or(0, |at| at + 1);
         // A list may have the same indentation as the key that holds it.
         let depth = |line: &str| {

@@ -19,7 +19,7 @@ use crate::{
 /// the text.
 ///
 /// For a template, or a file that exceeds a limit, the error is the empty document to use instead.
-pub(super) fn with_tree<T>(
+pub(crate) fn with_tree<T>(
     source: &Source,
     read: impl FnOnce(&str, &ParsedYaml<'_>) -> T,
 ) -> Result<T, Box<Document>> {
@@ -99,7 +99,7 @@ pub(crate) fn inspect_or_explain(
 
 impl ParsedYaml<'_> {
     /// Returns the error that would make the loading program reject the file, if any.
-    pub(super) fn syntax_error(&self) -> Option<SyntaxProblem> {
+    pub(crate) fn syntax_error(&self) -> Option<SyntaxProblem> {
         let error = self.invalid_byte.as_ref().or(self.first_error.as_ref()).cloned();
         let (span, because) = error.or_else(|| duplicate_key_for_spring(&self.documents))?;
         Some(SyntaxProblem { kind: SyntaxKind::Broken { because }, span, entry: None })
@@ -136,7 +136,7 @@ fn oversized_document(source: &Source, text: &str, limit: Limit) -> Document {
 }
 
 /// Whether unparsed text appears to contain Kafka client settings.
-pub(super) fn configures_client(text: &str) -> bool {
+pub(crate) fn configures_client(text: &str) -> bool {
     let markers = [
         "bootstrap.servers",
         "bootstrap-servers",

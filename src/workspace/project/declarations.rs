@@ -48,7 +48,7 @@ impl Declaration {
 /// A key with a value that is not a table.
 struct Assignment {
     /// The dotted path of the key.
-    key: String,
+    pub(crate) key: String,
     value: String,
     lines: RangeInclusive<usize>,
     within: Enclosure,

@@ -26,7 +26,10 @@ use crate::{
         application::{self, bind_applications},
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient, ParsedFile},
-        deployments::container::{Deployment, report_shared_ids},
+        deployments::{
+            container::{Deployment, report_shared_ids},
+            files::env_file,
+        },
         document::ClientKind,
         env, hocon,
         layout::{FileType, is_candidate},
@@ -209,6 +212,6 @@ fn parse_env_files(loads: &[(Source, Vec<EnvVar>)]) -> impl Iterator<Item = Pars
     let by_name = group_by_key(loads.iter().map(|load| (load.0.name(), load)));
     by_name.into_iter().map(|(_, loads)| {
         let variables: Vec<EnvVar> = loads.iter().flat_map(|(_, variables)| variables).cloned().collect();
-        env::read_with_resolved_variables(&loads[0].0, &variables)
+        env_file::read_with_resolved_variables(&loads[0].0, &variables)
     })
 }

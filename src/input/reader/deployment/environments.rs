@@ -20,10 +20,12 @@ use crate::{
         assembly::{Assembly, Files},
         client::{LayerSetting, LayeredClient},
         config_source::EXTENSIONS,
-        deployments::container::{Deployment, report_shared_ids},
+        deployments::{
+            container::{Deployment, report_shared_ids},
+            files::yaml_file,
+        },
         document::{ContainerId, Gap, GapKind},
         layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
-        yaml,
     },
 };
 
@@ -212,7 +214,7 @@ fn has_syntax_error(manifest: &Path, files: &Files) -> bool {
     let probe = || {
         deployment(manifest, files).iter().all(|deployment| deployment.document.has_parse_error())
             && scan(manifest, files).is_some_and(|source| {
-                (is_compose(&source) || has_containers(&source)) && yaml::is_invalid_manifest(&source)
+                (is_compose(&source) || has_containers(&source)) && yaml_file::is_invalid_manifest(&source)
             })
     };
     files.cached(manifest, || IsInvalid(probe())).0

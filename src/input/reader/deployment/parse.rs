@@ -6,18 +6,25 @@ use super::{
     directory::{extension, is_yaml, scan},
     neighbours::DeploymentNeighbours,
 };
-use crate::input::{assembly::Files, deployments::container::Deployment, hocon, script, yaml};
+use crate::input::{
+    assembly::Files,
+    deployments::{
+        container::Deployment,
+        files::{hocon_file, script, yaml_file},
+    },
+    hocon, yaml,
+};
 
 /// Parses and caches the deployment in a file. Returns `None` if it is not a deployment file.
 pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> {
     files.cached(path, || {
         let source = scan(path, files)?;
         if hocon::has_hocon_extension(path) {
-            hocon::read(&source, files)
+            hocon_file::read(&source, files)
         } else if is_script(path) {
             script::read(&source)
         } else if is_yaml(path) || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
-            yaml::read_deployment(&source, &DeploymentNeighbours::new(path, files))
+            yaml_file::read_deployment(&source, &DeploymentNeighbours::new(path, files))
         } else {
             None
         }

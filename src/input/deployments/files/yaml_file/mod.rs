@@ -2,12 +2,6 @@
 
 use std::sync::Arc;
 
-use super::{
-    grammar::Yaml,
-    parse::{ParsedYaml, parse},
-    template::MaskedTemplate,
-    tree::{configures_client, with_tree},
-};
 use crate::{
     base::source::Source,
     input::{
@@ -18,6 +12,12 @@ use crate::{
         document::{ClientKind, Gap, MAX_OFFSET, Syntax, unparsed_document},
         env,
         syntax::tree::MergeTags,
+        yaml::{
+            grammar::Yaml,
+            parse::{ParsedYaml, parse},
+            template::MaskedTemplate,
+            tree::{configures_client, with_tree},
+        },
     },
 };
 
@@ -159,3 +159,6 @@ fn read_template(source: &Source, neighbours: &dyn Neighbours) -> Option<Deploym
     let contents = Contents { parts, whole: Part::default(), comments: parsed.comments };
     Some(contents.assemble_read_only(source, Syntax::Yaml).with_gaps([gap]))
 }
+
+#[cfg(test)]
+mod tests;

@@ -280,3 +280,43 @@ fn invalid_utf8_is_a_syntax_error() {
     assert_eq!(syntax_error(document.whole()), Some(("1:10".into(), "byte FC is not valid UTF-8".into())));
     assert_eq!(document.document().entries().map(|entry| entry.key).collect::<Vec<_>>(), ["kafka", "acks"]);
 }
+
+#[test]
+fn settings_between_schemas_keep_their_positions() {
+    const CRD: &str =
+        "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nspec:\n  group: kafka\n";
+    const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\ndata:\n  producer.properties: |\n    acks=1\n";
+
+    for line_end in ["\n", "\r\n"] {
+        let text =
+            format!("# é\n{CRD}---\n{CONFIG_MAP}--- # next\n{CRD}---\n{CONFIG_MAP}").replace('\n', line_end);
+        let file = read_yaml(&text);
+        let acks = file.document().entries().filter(|entry| entry.key == "acks");
+        let places: Vec<_> =
+            acks.map(|entry| (entry.line, &text[entry.span().start..entry.span().end])).collect();
+        assert_eq!(places, [(11, "acks=1"), (22, "acks=1")]);
+    }
+}
+
+#[test]
+fn common_errors_have_readable_messages() {
+    for (text, expected) in [
+        ("a: 1\nkafka-", "expected a key followed by a colon"),
+        ("a: b: c", "unexpected key (a value that contains `: ` needs quotes)"),
+        ("a: [1, 2", "`[` is not closed"),
+        ("a: \"x", "the quotes are not closed"),
+        ("a: \"x\" y", "unexpected text after the closing quote"),
+        ("a:\n\tb: 1", "YAML does not allow tabs for indentation"),
+        ("a: @b", "an unquoted value cannot start with `@`"),
+        ("a:\n    b: 1\n  c: 2", "expected a key with the same indentation as the keys above"),
+    ] {
+        let text = format!("bootstrap.servers: b:9092\n{text}\n");
+        let file = read_yaml(&text);
+        let problems = file.document().problems(&|_| false);
+        let because = problems.iter().find_map(|problem| match &problem.kind {
+            SyntaxKind::Broken { because } => Some(because.as_str()),
+            _ => None,
+        });
+        assert_eq!(because, Some(expected), "{text}");
+    }
+}
