@@ -17,7 +17,6 @@ pub(crate) mod env;
 pub(crate) mod evidence;
 pub(crate) mod flink;
 pub(crate) mod hocon;
-pub(crate) mod json;
 pub(crate) mod layout;
 pub(crate) mod librdkafka;
 pub(crate) mod log;

@@ -5,12 +5,11 @@ use std::collections::HashMap;
 use super::{
     document::MAX_OFFSET,
     env::{is_env_file_name, read_definitions},
-    json::parse_embedded,
     yaml,
 };
 use crate::{
     base::source::Source,
-    input::syntax::{properties, tree::Node},
+    input::syntax::{json::parse_embedded, properties, tree::Node},
 };
 
 #[derive(Clone, Copy, Debug)]

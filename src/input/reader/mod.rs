@@ -33,7 +33,9 @@ use crate::{
             container::{Neighbours, NoNeighbours},
             files::{env_file, json_file, yaml_file},
         },
-        env, json, yaml,
+        env,
+        syntax::json,
+        yaml,
     },
 };
 pub(crate) use deployment::project_modules;

@@ -1,6 +1,7 @@
 //! The parsers of file formats. They find entries and trees, and know nothing of the clients that those configure.
 
 pub(crate) mod grammar_context;
+pub(crate) mod json;
 pub mod properties;
 pub(crate) mod tree;
 pub(crate) mod variables;

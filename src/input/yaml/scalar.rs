@@ -1,7 +1,7 @@
 //! Formats strings as plain or quoted YAML scalars.
 
 use crate::base::source::{Source, Span};
-pub(super) use crate::input::json::escape_string;
+pub(super) use crate::input::syntax::json::escape_string;
 
 /// Returns the quote character that encloses `span`, if any.
 pub(super) fn enclosing_quote(source: &Source, span: Span) -> Option<char> {

@@ -13,7 +13,7 @@ use super::{Baseline, Known, note::Note};
 use crate::{
     analysis::{finding::AffectedClients, report::write_json},
     base::source::{Source, decode},
-    input::json::parse_embedded,
+    input::syntax::json::parse_embedded,
 };
 
 /// The current version of the baseline format.

@@ -8,7 +8,7 @@ use crate::{
         client::ParsedFile,
         deployments::container::{Contents, connectors},
         document::{MAX_OFFSET, Syntax, SyntaxKind, SyntaxProblem, unparsed_document},
-        json::{
+        syntax::json::{
             SIZE_LIMIT,
             grammar::Json,
             parse::{ParsedJson, parse},

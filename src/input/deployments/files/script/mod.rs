@@ -16,8 +16,10 @@ use crate::{
     input::{
         deployments::container::{Contents, Deployment, Part, connectors},
         document::{Gap, GapKind, Limit, MAX_OFFSET, Syntax},
-        json,
-        syntax::tree::{Content, Member, Node},
+        syntax::{
+            json,
+            tree::{Content, Member, Node},
+        },
     },
 };
 

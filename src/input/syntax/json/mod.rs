@@ -4,8 +4,8 @@
 //!
 //! `scan.rs` splits the text into tokens, and `parse.rs` builds a tree from them. `grammar.rs` makes the edits for fixes.
 
-pub(super) mod grammar;
-pub(super) mod parse;
+pub(in crate::input) mod grammar;
+pub(in crate::input) mod parse;
 mod scan;
 
 pub(crate) use self::grammar::escape_string;
