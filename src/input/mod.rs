@@ -13,7 +13,6 @@ pub(crate) mod code;
 pub(crate) mod config_source;
 pub(crate) mod deployments;
 pub mod document;
-pub(crate) mod env;
 pub(crate) mod evidence;
 pub(crate) mod flink;
 pub(crate) mod hocon;

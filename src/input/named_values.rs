@@ -2,14 +2,15 @@
 
 use std::collections::HashMap;
 
-use super::{
-    document::MAX_OFFSET,
-    env::{is_env_file_name, read_definitions},
-    yaml,
-};
+use super::{document::MAX_OFFSET, yaml};
 use crate::{
     base::source::Source,
-    input::syntax::{json::parse_embedded, properties, tree::Node},
+    input::syntax::{
+        env::{is_env_file_name, read_definitions},
+        json::parse_embedded,
+        properties,
+        tree::Node,
+    },
 };
 
 #[derive(Clone, Copy, Debug)]

@@ -33,8 +33,7 @@ use crate::{
             container::{Neighbours, NoNeighbours},
             files::{env_file, json_file, yaml_file},
         },
-        env,
-        syntax::json,
+        syntax::{env, json},
         yaml,
     },
 };

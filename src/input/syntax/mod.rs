@@ -1,5 +1,6 @@
 //! The parsers of file formats. They find entries and trees, and know nothing of the clients that those configure.
 
+pub(crate) mod env;
 pub(crate) mod grammar_context;
 pub(crate) mod json;
 pub mod properties;

@@ -3,9 +3,7 @@
 
 use crate::{
     base::source::{Source, Span},
-    input::config_source::is_yaml,
-    input::env,
-    input::reader,
+    input::{config_source::is_yaml, reader, syntax::env},
     lsp::positions::BYTE_ORDER_MARK,
 };
 

@@ -31,10 +31,10 @@ use crate::{
             files::env_file,
         },
         document::ClientKind,
-        env, hocon,
+        hocon,
         layout::{FileType, is_candidate},
         overlays::is_patch,
-        syntax::variables::EnvVar,
+        syntax::{env, variables::EnvVar},
         yaml,
     },
 };

@@ -8,8 +8,10 @@ use crate::{
         client::ParsedFile,
         deployments::container::{Contents, Definitions, Interpolator, Part, Variable, variables},
         document::{Gap, GapKind, Limit, MAX_OFFSET, Syntax, UNKNOWN, unparsed_document},
-        env::{dotenv, grammar_for, unit},
-        syntax::variables::EnvVar,
+        syntax::{
+            env::{dotenv, grammar_for, unit},
+            variables::EnvVar,
+        },
     },
 };
 

@@ -10,8 +10,7 @@ use crate::{
             find_clients_with_neighbours, read_top_level_keys,
         },
         document::{ClientKind, Gap, MAX_OFFSET, Syntax, unparsed_document},
-        env,
-        syntax::tree::MergeTags,
+        syntax::{env, tree::MergeTags},
         yaml::{
             grammar::Yaml,
             parse::{ParsedYaml, parse},

@@ -3,10 +3,10 @@
 //! A `.env` file has comments and `KEY=value` lines with optional `export` and quotes. `dotenv.rs` and `unit.rs` parse the
 //! two syntaxes, and `grammar.rs` edits them.
 
-pub(super) mod dotenv;
+pub(in crate::input) mod dotenv;
 mod grammar;
 mod quotes;
-pub(super) mod unit;
+pub(in crate::input) mod unit;
 
 use self::grammar::EnvFileGrammar;
 use crate::{
