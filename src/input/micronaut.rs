@@ -15,7 +15,7 @@ use crate::{
             is_for_other_role, relaxed_name,
         },
         document::{ClientKind, FrameworkDefault},
-        yaml::Shape,
+        syntax::yaml::Shape,
     },
     kafka::KeyId,
 };

@@ -28,4 +28,3 @@ pub mod reader;
 pub(crate) mod spring;
 pub(crate) mod syntax;
 pub(crate) mod vendored;
-pub(crate) mod yaml;

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::{document::MAX_OFFSET, yaml};
+use super::document::MAX_OFFSET;
 use crate::{
     base::source::Source,
     input::syntax::{
@@ -10,6 +10,7 @@ use crate::{
         json::parse_embedded,
         properties,
         tree::Node,
+        yaml,
     },
 };
 

@@ -11,7 +11,7 @@ use crate::{
         config_source::is_yaml,
         document::{Entry, SyntaxKind},
         reader,
-        yaml::{self, UsedAnchors},
+        syntax::yaml::{self, UsedAnchors},
     },
 };
 

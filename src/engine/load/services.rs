@@ -22,8 +22,7 @@ use crate::{
         document::{ClientIdentity, Gap},
         layout::{MAIN_RESOURCES, artifact_name, module_of, stage_suffix},
         reader::{containers_running, is_source_code},
-        syntax::tree::Node,
-        yaml,
+        syntax::{tree::Node, yaml},
     },
     kafka::Role,
 };

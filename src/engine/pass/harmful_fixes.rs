@@ -22,7 +22,7 @@ use crate::{
         config_source::is_application_file,
         evidence::lookups::KeyUse,
         layout::{STDIN, is_source_code},
-        yaml::UsedAnchors,
+        syntax::yaml::UsedAnchors,
     },
     kafka::key,
 };

@@ -22,7 +22,7 @@ use crate::{
         layout::{MAIN_RESOURCES, SourceSet, subdirectories},
         micronaut::AnnotatedClient,
         spring::RequestedClients,
-        yaml::is_unnamed_yaml,
+        syntax::yaml::is_unnamed_yaml,
     },
 };
 

@@ -17,7 +17,7 @@ use crate::{
     input::{
         client::{LayerOrigin, LayerSetting, LayerValue, Problem, Provenance},
         document::{Gap, Limit},
-        yaml::Shape,
+        syntax::yaml::Shape,
     },
     kafka::{KeyId, is_secret_key},
 };

@@ -19,8 +19,10 @@ use crate::{
         client::Client,
         document::{Change, Comment, Document, EmbeddedText, Entry, GapKind, NewEntry, Syntax, embed},
         layout::BuildFiles,
-        syntax::properties,
-        yaml::{self, Leaf, Shape},
+        syntax::{
+            properties,
+            yaml::{self, Leaf, Shape},
+        },
     },
 };
 

@@ -14,7 +14,7 @@ use crate::{
     input::{
         client::{Editable, LayerSetting, Problem, SettingLocation},
         document::Entry,
-        yaml::Shape,
+        syntax::yaml::Shape,
     },
 };
 

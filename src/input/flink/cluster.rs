@@ -10,7 +10,7 @@ use crate::{
     input::{
         assembly::Files,
         document::{Document, Entry},
-        yaml,
+        syntax::yaml,
     },
 };
 

@@ -1,6 +1,6 @@
 //! Reads the actions of a Helm template: their blocks, and the values that they refer to.
 
-use crate::{base::text::is_key_char, input::yaml::TemplateAction};
+use crate::{base::text::is_key_char, input::syntax::yaml::TemplateAction};
 
 /// Returns the code of each action.
 pub(super) fn actions(text: &str) -> impl Iterator<Item = &str> {

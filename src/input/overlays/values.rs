@@ -17,12 +17,18 @@ use super::{
     strict_yaml::{Tree, parse},
 };
 use crate::{
-    base::sort::sorted_unique,
-    base::source::{Source, decode, file_name},
-    base::stage::is_stage,
-    input::evidence::{guarantee_key, has_client_settings, mentions, tuning_key, words},
-    input::layout::directories,
-    input::{assembly::Files, config_source::is_application_file, yaml::TemplateAction},
+    base::{
+        sort::sorted_unique,
+        source::{Source, decode, file_name},
+        stage::is_stage,
+    },
+    input::{
+        assembly::Files,
+        config_source::is_application_file,
+        evidence::{guarantee_key, has_client_settings, mentions, tuning_key, words},
+        layout::directories,
+        syntax::yaml::TemplateAction,
+    },
 };
 
 /// Returns a change for each top-level key that a values file or a parent chart sets over a chart's own values.

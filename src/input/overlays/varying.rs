@@ -8,9 +8,11 @@ use std::{
 
 use super::{kustomization::is_listed, strict_yaml};
 use crate::{
-    input::document::UNKNOWN,
-    input::evidence::{guarantee_key, has_client_settings, mentions, words},
-    input::yaml::TemplateAction,
+    input::{
+        document::UNKNOWN,
+        evidence::{guarantee_key, has_client_settings, mentions, words},
+        syntax::yaml::TemplateAction,
+    },
     kafka::is_secret_key,
 };
 

@@ -4,10 +4,12 @@ use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use super::attributes::is_for_connector;
 use crate::{
-    input::client::LayerSetting,
-    input::config_source::{ConfigFile, Property, PropertySource, split_list},
-    input::document::Entry,
-    input::yaml::{Leaf, Shape},
+    input::{
+        client::LayerSetting,
+        config_source::{ConfigFile, Property, PropertySource, split_list},
+        document::Entry,
+        syntax::yaml::{Leaf, Shape},
+    },
     kafka::KeyId,
 };
 

@@ -33,8 +33,7 @@ use crate::{
             container::{Neighbours, NoNeighbours},
             files::{env_file, json_file, yaml_file},
         },
-        syntax::{env, json},
-        yaml,
+        syntax::{env, json, yaml},
     },
 };
 pub(crate) use deployment::project_modules;

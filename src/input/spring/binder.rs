@@ -7,11 +7,12 @@ use super::{
     values::{Converted, convert},
 };
 use crate::{
-    base::rule_id,
-    base::version::VersionSet,
-    input::client::{Correction, LayerOrigin, LayerSetting, LayerValue, Problem},
-    input::config_source::{Environment, PropertyDefinition, Versions, known_text},
-    input::yaml::Shape,
+    base::{rule_id, version::VersionSet},
+    input::{
+        client::{Correction, LayerOrigin, LayerSetting, LayerValue, Problem},
+        config_source::{Environment, PropertyDefinition, Versions, known_text},
+        syntax::yaml::Shape,
+    },
 };
 
 /// A model of Spring Boot's `Binder`: converts the properties of one environment to client settings, and

@@ -17,14 +17,16 @@ use super::{
 };
 use crate::{
     base::source::{file_name, normalize_path},
-    input::client::LayerValue,
-    input::config_source::{
-        ConfigRepository, EXTENSIONS, Environment, LaunchContext, Level, Property, PropertySource,
-        ServedScope, ServerOverride, are_outside_locations, is_yaml, path_for_profile, profile_of,
-        split_list,
+    input::{
+        client::LayerValue,
+        config_source::{
+            ConfigRepository, EXTENSIONS, Environment, LaunchContext, Level, Property, PropertySource,
+            ServedScope, ServerOverride, are_outside_locations, is_yaml, path_for_profile, profile_of,
+            split_list,
+        },
+        document::{Gap, Limit, UNKNOWN},
+        syntax::yaml::Shape,
     },
-    input::document::{Gap, Limit, UNKNOWN},
-    input::yaml::Shape,
 };
 
 const IMPORT_DEPTH: Limit = Limit::new(64, "levels of nested imports");

@@ -6,11 +6,12 @@ use serde_json::Value as Json;
 
 use super::{names::elements, variables};
 use crate::{
-    base::source::Span,
-    base::text::is_digits,
-    input::client::{Editable, LayerSetting},
-    input::config_source::{ConfigFile, Property, PropertySource},
-    input::yaml::Shape,
+    base::{source::Span, text::is_digits},
+    input::{
+        client::{Editable, LayerSetting},
+        config_source::{ConfigFile, Property, PropertySource},
+        syntax::yaml::Shape,
+    },
 };
 
 /// Returns a property source for each document of a file.

@@ -6,3 +6,4 @@ pub(crate) mod json;
 pub mod properties;
 pub(crate) mod tree;
 pub(crate) mod variables;
+pub(crate) mod yaml;

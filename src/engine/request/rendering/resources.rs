@@ -18,8 +18,7 @@ use crate::{
         config_source::is_yaml,
         document::NamedEnvironment,
         overlays::{Tool, dependency_directory, units_of},
-        syntax::tree::Node,
-        yaml,
+        syntax::{tree::Node, yaml},
     },
 };
 

@@ -34,8 +34,7 @@ use crate::{
         hocon,
         layout::{FileType, is_candidate},
         overlays::is_patch,
-        syntax::{env, variables::EnvVar},
-        yaml,
+        syntax::{env, variables::EnvVar, yaml},
     },
 };
 

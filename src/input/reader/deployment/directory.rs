@@ -17,7 +17,7 @@ use crate::{
             ConnectCluster, ResourceRef, VariableSources, env_from_references, mounted_config_map_overrides,
         },
         evidence::has_client_settings,
-        yaml,
+        syntax::yaml,
     },
 };
 

@@ -26,8 +26,7 @@ use crate::{
         document::UNKNOWN,
         evidence::mentions,
         overlays::is_patch,
-        syntax::{env, variables::EnvVar},
-        yaml,
+        syntax::{env, variables::EnvVar, yaml},
     },
     kafka::is_secret_key,
 };

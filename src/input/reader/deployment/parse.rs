@@ -12,7 +12,8 @@ use crate::input::{
         container::Deployment,
         files::{hocon_file, script, yaml_file},
     },
-    hocon, yaml,
+    hocon,
+    syntax::yaml,
 };
 
 /// Parses and caches the deployment in a file. Returns `None` if it is not a deployment file.

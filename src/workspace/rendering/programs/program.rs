@@ -9,7 +9,7 @@ use std::{
 use super::staging::{CHART_DIRECTORY, Staged, values_file_name};
 use crate::{
     base::source::Source,
-    input::{overlays::Tool, yaml},
+    input::{overlays::Tool, syntax::yaml},
 };
 
 /// The longest release name that Helm accepts.

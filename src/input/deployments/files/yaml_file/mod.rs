@@ -10,12 +10,15 @@ use crate::{
             find_clients_with_neighbours, read_top_level_keys,
         },
         document::{ClientKind, Gap, MAX_OFFSET, Syntax, unparsed_document},
-        syntax::{env, tree::MergeTags},
-        yaml::{
-            grammar::Yaml,
-            parse::{ParsedYaml, parse},
-            template::MaskedTemplate,
-            tree::{configures_client, with_tree},
+        syntax::{
+            env,
+            tree::MergeTags,
+            yaml::{
+                grammar::Yaml,
+                parse::{ParsedYaml, parse},
+                template::MaskedTemplate,
+                tree::{configures_client, with_tree},
+            },
         },
     },
 };
