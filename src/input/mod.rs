@@ -15,7 +15,6 @@ pub(crate) mod deployments;
 pub mod document;
 pub(crate) mod evidence;
 pub(crate) mod flink;
-pub(crate) mod hocon;
 pub(crate) mod layout;
 pub(crate) mod librdkafka;
 pub(crate) mod log;

@@ -2,6 +2,7 @@
 
 pub(crate) mod env;
 pub(crate) mod grammar_context;
+pub(crate) mod hocon;
 pub(crate) mod json;
 pub mod properties;
 pub(crate) mod tree;

@@ -12,12 +12,14 @@ use crate::{
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, OverlaidValue},
         deployments::container::{Contents, Deployment, Part, has_unit, infer_client_kind},
         document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Syntax},
-        hocon::{
-            find_includers, has_hocon_extension,
-            include::{ExpandedHocon, find_reference_conf, may_have_includes, parse_file},
-            resolve::HoconConfig,
+        syntax::{
+            hocon::{
+                find_includers, has_hocon_extension,
+                include::{ExpandedHocon, find_reference_conf, may_have_includes, parse_file},
+                resolve::HoconConfig,
+            },
+            variables::EnvVar,
         },
-        syntax::variables::EnvVar,
     },
     kafka::{ClientType, DeliveryUse, KeyId},
 };

@@ -31,10 +31,9 @@ use crate::{
             files::env_file,
         },
         document::ClientKind,
-        hocon,
         layout::{FileType, is_candidate},
         overlays::is_patch,
-        syntax::{env, variables::EnvVar, yaml},
+        syntax::{env, hocon, variables::EnvVar, yaml},
     },
 };
 

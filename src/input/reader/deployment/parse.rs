@@ -12,8 +12,7 @@ use crate::input::{
         container::Deployment,
         files::{hocon_file, script, yaml_file},
     },
-    hocon,
-    syntax::yaml,
+    syntax::{hocon, yaml},
 };
 
 /// Parses and caches the deployment in a file. Returns `None` if it is not a deployment file.

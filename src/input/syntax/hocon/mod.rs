@@ -1,8 +1,8 @@
 //! Parses HOCON. `parse.rs` turns the text into assignments, `include.rs` adds those of included files, and `resolve.rs`
 //! finds their values.
 
-pub(super) mod include;
+pub(in crate::input) mod include;
 mod parse;
-pub(super) mod resolve;
+pub(in crate::input) mod resolve;
 
 pub(crate) use self::include::{find_includers, has_hocon_extension};
