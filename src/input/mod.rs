@@ -19,7 +19,6 @@ pub(crate) mod layout;
 pub(crate) mod librdkafka;
 pub(crate) mod log;
 pub(crate) mod micronaut;
-pub(crate) mod named_values;
 pub(crate) mod overlays;
 pub(crate) mod ownership;
 pub(crate) mod quarkus;

@@ -29,7 +29,7 @@ use crate::{
         assembly::{EditorTexts, Files},
         deployments::declared::Layout,
         layout::{SourceSet, is_in_test_environment},
-        named_values::NamedValues,
+        syntax::named_values::NamedValues,
     },
     kafka::Role,
     workspace::{

@@ -12,7 +12,7 @@ use crate::{
         vfs::read_unrestricted,
     },
     engine::{error::Error, notices::Notices},
-    input::named_values::NamedValues,
+    input::syntax::named_values::NamedValues,
     workspace::{
         git::{display_path_in, repository_root_in},
         project::{ClientFrom, Project, ProjectError, SettingSource, Sourced},

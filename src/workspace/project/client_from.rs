@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::{error::ProjectError, spanned::Spanned};
 use crate::{
     base::source::{Source, file_name},
-    input::named_values::Format,
+    input::syntax::named_values::Format,
 };
 
 const SERVICE: &str = "{service}";

@@ -2,15 +2,17 @@
 
 use std::collections::HashMap;
 
-use super::document::MAX_OFFSET;
 use crate::{
     base::source::Source,
-    input::syntax::{
-        env::{is_env_file_name, read_definitions},
-        json::parse_embedded,
-        properties,
-        tree::Node,
-        yaml,
+    input::{
+        document::MAX_OFFSET,
+        syntax::{
+            env::{is_env_file_name, read_definitions},
+            json::parse_embedded,
+            properties,
+            tree::Node,
+            yaml,
+        },
     },
 };
 
