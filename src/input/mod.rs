@@ -17,7 +17,6 @@ pub(crate) mod evidence;
 pub(crate) mod flink;
 pub(crate) mod layout;
 pub(crate) mod librdkafka;
-pub(crate) mod log;
 pub(crate) mod micronaut;
 pub(crate) mod overlays;
 pub(crate) mod ownership;

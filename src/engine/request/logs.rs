@@ -9,7 +9,8 @@ use crate::{
     },
     input::{
         client::{Client, ParsedFile},
-        log, reader,
+        reader,
+        syntax::log,
     },
 };
 

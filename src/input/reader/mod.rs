@@ -1,5 +1,5 @@
 //! Detects a file's syntax and parses it into a `ParsedFile`. Logs are the exception: the engine passes them to
-//! `input::log`.
+//! `input::syntax::log`.
 //!
 //! The input is a `Source`, and the output is a `ParsedFile` with the file's clients. Start at
 //! `parse_with_neighbours` below, which chooses the parser. `assemblers.rs` lists the readers whose clients span files.

@@ -4,6 +4,7 @@ pub(crate) mod env;
 pub(crate) mod grammar_context;
 pub(crate) mod hocon;
 pub(crate) mod json;
+pub(crate) mod log;
 pub(crate) mod named_values;
 pub mod properties;
 pub(crate) mod tree;
