@@ -9,12 +9,12 @@ use crate::{
     base::{rule_id, sort::group_by_key, source::Source},
     input::{
         client::{Caveat, Host, LayerSetting, LayerValue, Problem},
-        config_source::{
+        document::{ClientKind, FrameworkDefault},
+        frameworks::config_source::{
             AppFramework, BoundClients, ClientDraft, ConfigDialect, ConfigFile, Environment, LaunchContext,
             Level, PROFILE_SETS, Property, PropertyDefinition, PropertySource, Versions, framework_defaults,
             is_for_other_role, relaxed_name,
         },
-        document::{ClientKind, FrameworkDefault},
         syntax::yaml::Shape,
     },
     kafka::KeyId,

@@ -10,11 +10,11 @@ pub(crate) mod camel;
 pub mod client;
 #[cfg(feature = "tree-sitter")]
 pub(crate) mod code;
-pub(crate) mod config_source;
 pub(crate) mod deployments;
 pub mod document;
 pub(crate) mod evidence;
 pub(crate) mod flink;
+pub(crate) mod frameworks;
 pub(crate) mod layout;
 pub(crate) mod librdkafka;
 pub(crate) mod micronaut;

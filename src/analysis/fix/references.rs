@@ -3,9 +3,11 @@
 use std::collections::HashMap;
 
 use crate::{
-    base::placeholder,
-    base::source::{Source, Span},
-    input::{config_source::relaxed_name, reader::is_source_code},
+    base::{
+        placeholder,
+        source::{Source, Span},
+    },
+    input::{frameworks::config_source::relaxed_name, reader::is_source_code},
 };
 
 /// An index of the `${key}` placeholders in a settings file. Maps the relaxed form of each referenced key to

@@ -8,8 +8,8 @@ use crate::{
     base::source::Span,
     input::{
         client::ParsedFile,
-        config_source::is_yaml,
         document::{Entry, SyntaxKind},
+        frameworks::config_source::is_yaml,
         reader,
         syntax::yaml::{self, UsedAnchors},
     },

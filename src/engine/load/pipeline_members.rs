@@ -16,7 +16,7 @@ use crate::{
     base::source::file_name,
     input::{
         client::{LayeredClient, Listener},
-        config_source::is_application_file,
+        frameworks::config_source::is_application_file,
         layout::is_source_code,
     },
 };

@@ -22,7 +22,7 @@ use crate::{
             deployed::{Configuration, DeployedClient, DeployedClients},
         },
     },
-    input::{config_source::is_application_file, layout::is_properties, reader},
+    input::{frameworks::config_source::is_application_file, layout::is_properties, reader},
     kafka::Role,
     model::classify::classify,
     workspace::project::pipeline::Pipeline,

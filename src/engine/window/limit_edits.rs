@@ -22,8 +22,8 @@ use crate::{
     },
     base::{sort::group_by_key, source::Source},
     input::{
-        config_source::is_application_file,
         document::{Change, NewEntry, Syntax},
+        frameworks::config_source::is_application_file,
         reader,
     },
     kafka::{Role, key},

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     base::{sort::sorted_unique, source::Source, text::join_and},
-    input::config_source::profiles_at,
+    input::frameworks::config_source::profiles_at,
     kafka::{Role, key},
 };
 

@@ -17,8 +17,10 @@ use crate::{
     input::{
         assembly::{Assembler, Assembly, Files, SOURCE_CODE},
         client::{Host, LayerSetting, LayeredClient, ParsedFile, SettingLocation},
-        config_source::{ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml},
         document::Syntax,
+        frameworks::config_source::{
+            ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
+        },
         layout::{MAIN_RESOURCES, SourceSet, subdirectories},
         micronaut::AnnotatedClient,
         spring::RequestedClients,

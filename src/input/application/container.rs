@@ -5,11 +5,11 @@ use std::path::Path;
 use super::module::bind_with_code;
 use crate::input::{
     client::{LayerSetting, LayeredClient},
-    config_source::{
+    document::{Gap, GapKind},
+    frameworks::config_source::{
         AppFramework, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, build_clients,
         known_text, variable_name,
     },
-    document::{Gap, GapKind},
     quarkus::Quarkus,
     spring::{RequestedClients, Spring},
 };

@@ -8,9 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::{
     input::{
         client::{Host, LayerValue, to_dotted_key},
-        config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
         deployments::container::has_unit,
         document::{ClientKind, Syntax},
+        frameworks::config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
     },
     kafka::{DeliveryUse, KeyId, key},
 };

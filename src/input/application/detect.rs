@@ -8,8 +8,8 @@ use crate::{
     input::{
         assembly::Files,
         client::Client,
-        config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
         document::{Entry, Syntax},
+        frameworks::config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
         layout::is_source_code,
         micronaut::Micronaut,
         quarkus::Quarkus,

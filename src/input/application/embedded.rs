@@ -16,9 +16,9 @@ use crate::{
     base::{sort::group_by_key, source::Span},
     input::{
         client::{ApplicationFacts, Client, ClientLayer, LayerSetting, LayeredClient, ParsedFile, attach},
-        config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
         deployments::container::Deployment,
         document::{ClientKind, Document, Gap},
+        frameworks::config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
     },
 };
 

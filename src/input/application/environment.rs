@@ -17,10 +17,10 @@ use crate::{
     input::{
         assembly::{DeclaredService, Files},
         client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient, UnreadSource},
-        config_source::{
+        deployments::container::{ModuleLink, SETTING_ARGUMENTS, is_address_name, is_setting_name},
+        frameworks::config_source::{
             ConfigFile, LaunchContext, are_outside_locations, is_yaml, known_text, split_list, variable_name,
         },
-        deployments::container::{ModuleLink, SETTING_ARGUMENTS, is_address_name, is_setting_name},
         layout::{MAIN_RESOURCES, MAIN_SOURCES},
     },
 };

@@ -8,7 +8,7 @@ use std::{path::Path, sync::Arc};
 
 use crate::input::{
     assembly::Files,
-    config_source::{ConfigFile, ConfigFiles, Level, is_application_file},
+    frameworks::config_source::{ConfigFile, ConfigFiles, Level, is_application_file},
     layout::{Dependencies, MAIN_RESOURCES},
     spring::binding_properties,
 };

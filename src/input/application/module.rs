@@ -17,11 +17,11 @@ use crate::{
         assembly::{DeclaredService, Files},
         camel,
         client::{ClientLayer, Host, LayerSetting, LayerValue, LayeredClient},
-        config_source::{
+        document::{ClientKind, Gap},
+        frameworks::config_source::{
             AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext, ResourceLayout,
             Versions, build_clients, build_layers, is_yaml,
         },
-        document::{ClientKind, Gap},
         layout::{MAIN_RESOURCES, SourceSet},
         micronaut::{self, AnnotatedClient},
         quarkus::{Quarkus, has_registry_extension},

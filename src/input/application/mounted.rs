@@ -10,12 +10,12 @@ use super::{
 };
 use crate::input::{
     client::{ClientLayer, LayerSetting, LayeredClient},
-    config_source::{
+    deployments::container::{LoadedMounts, MountedFile, SETTING_ARGUMENTS, is_setting_name},
+    document::UNKNOWN,
+    frameworks::config_source::{
         ConfigFile, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, is_application_file,
         known_text, split_list, variable_name,
     },
-    deployments::container::{LoadedMounts, MountedFile, SETTING_ARGUMENTS, is_setting_name},
-    document::UNKNOWN,
 };
 
 /// The variables that name configuration files. The first replaces the files in the image.

@@ -3,13 +3,13 @@
 use std::path::Path;
 
 use super::module::{Application, application_files};
-use crate::input::{
-    assembly::Files,
-    config_source::{ConfigFiles, ResourceLayout, is_yaml, profile_of},
-};
 use crate::{
     base::{placeholder, source::file_name},
-    input::layout::MAIN_RESOURCES,
+    input::{
+        assembly::Files,
+        frameworks::config_source::{ConfigFiles, ResourceLayout, is_yaml, profile_of},
+        layout::MAIN_RESOURCES,
+    },
 };
 
 /// Returns the framework's application name for a build module, or for a directory of application files.

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::input::config_source::{ConfigFiles, ResourceLayout, is_application_file};
+use crate::input::frameworks::config_source::{ConfigFiles, ResourceLayout, is_application_file};
 
 /// Returns the configuration files that the framework loads by naming convention, or the layout's single
 /// file.

@@ -9,7 +9,7 @@ use super::{
 use crate::input::{
     assembly::Files,
     client::{LayerSetting, LayeredClient},
-    config_source::{Environment, Level, Property, PropertySource, build_clients},
+    frameworks::config_source::{Environment, Level, Property, PropertySource, build_clients},
     quarkus::Quarkus,
     spring::{RequestedClients, Spring},
 };

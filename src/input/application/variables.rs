@@ -6,7 +6,7 @@ use super::detect::mentions_any;
 use crate::{
     input::{
         client::{Host, LayerSetting},
-        config_source::{
+        frameworks::config_source::{
             AppFramework, Environment, LaunchContext, Level, Property, PropertySource, known_text,
             split_list, variable_name,
         },

@@ -13,11 +13,11 @@ use crate::{
     base::rule_id,
     input::{
         client::{Correction, Host, LayerSetting, LayerValue, Problem},
-        config_source::{
+        document::{ClientKind, FrameworkDefault},
+        frameworks::config_source::{
             ClientDraft, ConfigDialect, Environment, PropertyDefinition, Versions, is_for_other_role,
             known_text, relaxed_name,
         },
-        document::{ClientKind, FrameworkDefault},
     },
 };
 #[cfg(feature = "tree-sitter")]

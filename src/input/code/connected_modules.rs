@@ -21,7 +21,7 @@ use crate::{
     base::{sort::sorted_unique, source::Source},
     input::{
         assembly::Files,
-        config_source::is_application_file,
+        frameworks::config_source::is_application_file,
         layout::{has_main_code, is_module_file, is_source_tree, subdirectories},
     },
 };

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     base::{sort::group_by_key, source::Span},
-    input::{config_source::audit::weakening_keys, layout::split_words},
+    input::{frameworks::config_source::audit::weakening_keys, layout::split_words},
     kafka::{Role, delivery_name_endings},
 };
 

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     base::text::is_key_char,
-    input::config_source::audit::weakened_by,
+    input::frameworks::config_source::audit::weakened_by,
     kafka::{DeliveryGuarantee, KeyId, Value, rules_out_idempotence},
 };
 

@@ -21,10 +21,10 @@ use crate::{
     input::{
         assembly::{Assembler, Assembly, Files},
         client::{Caveat, ClientLayer, Inference, LayerSetting, LayeredClient, UnreadSource},
-        config_source::is_yaml,
         deployments::{container::NoNeighbours, files::yaml_file::read_deployment},
         document::{ClientKind, Gap, GapKind},
         evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
+        frameworks::config_source::is_yaml,
     },
     kafka::{KeyId, delivery_name_endings},
 };

@@ -13,11 +13,11 @@ use crate::{
     },
     input::{
         assembly::Files,
-        config_source::is_yaml,
         evidence::{
             Evidence, Line, Outline, Subject, guarantee_key, has_client_settings, mentions, without_comments,
             words,
         },
+        frameworks::config_source::is_yaml,
     },
 };
 

@@ -24,8 +24,8 @@ use crate::{
     },
     input::{
         assembly::Files,
-        config_source::is_application_file,
         evidence::{guarantee_key, has_client_settings, mentions, tuning_key, words},
+        frameworks::config_source::is_application_file,
         layout::directories,
         syntax::yaml::TemplateAction,
     },

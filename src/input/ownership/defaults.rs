@@ -10,8 +10,8 @@ use crate::{
     base::placeholder,
     input::{
         assembly::{Files, WrittenDefault},
-        config_source::is_application_file,
         evidence::{Assignment, literal},
+        frameworks::config_source::is_application_file,
         layout::deployed_module,
         reader::linked_variables,
     },

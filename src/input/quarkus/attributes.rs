@@ -1,6 +1,6 @@
 //! Parses channel property names, and identifies the attributes that configure SmallRye's connector itself.
 
-use crate::{input::config_source::audit::SMALLRYE, kafka::KeyId};
+use crate::{input::frameworks::config_source::audit::SMALLRYE, kafka::KeyId};
 
 /// Whether an attribute is for the connector rather than for the client.
 pub(super) fn is_for_connector(name: &str) -> bool {

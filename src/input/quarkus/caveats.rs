@@ -2,9 +2,11 @@
 
 use crate::{
     base::version::releases,
-    input::client::{Caveat, CaveatEffect},
-    input::config_source::{ClientDraft, Environment, Versions, audit::SMALLRYE, known_text},
-    input::document::ClientKind,
+    input::{
+        client::{Caveat, CaveatEffect},
+        document::ClientKind,
+        frameworks::config_source::{ClientDraft, Environment, Versions, audit::SMALLRYE, known_text},
+    },
     kafka::DeliveryGuarantee,
 };
 

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use super::attributes::split_channel;
 use crate::{
-    input::config_source::{Environment, PropertyDefinition, known_text},
-    input::document::ClientKind,
+    input::{
+        document::ClientKind,
+        frameworks::config_source::{Environment, PropertyDefinition, known_text},
+    },
     kafka::KeyId,
 };
 

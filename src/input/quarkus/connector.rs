@@ -20,11 +20,11 @@ use crate::{
             CaveatEffect, Correction, FrameworkCommits, Host, LayerSetting, LayerValue, OffsetLink,
             OffsetRoute, Problem,
         },
-        config_source::{
+        document::{Because, ClientKind, FrameworkDefault},
+        frameworks::config_source::{
             ClientDraft, Environment, PropertyDefinition, Versions, audit::SMALLRYE, framework_defaults,
             is_for_other_role, known_text,
         },
-        document::{Because, ClientKind, FrameworkDefault},
     },
     kafka::{DeliveryUse, KeyId},
 };

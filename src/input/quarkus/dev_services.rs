@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::input::{
     assembly::Files,
     client::{LayerSetting, LayerValue},
-    config_source::{Environment, Versions},
+    frameworks::config_source::{Environment, Versions},
     layout::{Dependencies, module_of},
 };
 

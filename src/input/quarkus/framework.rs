@@ -10,8 +10,10 @@ use crate::{
     base::version::releases,
     input::{
         client::{Host, LayerSetting},
-        config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
         document::ClientKind,
+        frameworks::config_source::{
+            AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions,
+        },
     },
     kafka::KeyId,
 };

@@ -7,11 +7,12 @@ use super::{
     channels::Channel,
 };
 use crate::{
-    base::rule_id,
-    base::spelling,
-    input::client::{Correction, LayerOrigin, LayerSetting, Problem},
-    input::config_source::{Environment, PropertyDefinition, known_text, relaxed_name},
-    input::document::ClientKind,
+    base::{rule_id, spelling},
+    input::{
+        client::{Correction, LayerOrigin, LayerSetting, Problem},
+        document::ClientKind,
+        frameworks::config_source::{Environment, PropertyDefinition, known_text, relaxed_name},
+    },
     kafka::KeyId,
 };
 

@@ -11,11 +11,11 @@ use crate::{
     base::source::normalize_path,
     input::{
         client::Editable,
-        config_source::{
+        document::{Gap, GapKind},
+        frameworks::config_source::{
             ConfigDialect, Environment, LaunchContext, Level, PROFILE_SETS, PropertySource,
             are_outside_locations, is_application_file, is_yaml, path_for_profile, profile_of,
         },
-        document::{Gap, GapKind},
     },
 };
 

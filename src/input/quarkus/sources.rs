@@ -6,8 +6,8 @@ use super::attributes::is_for_connector;
 use crate::{
     input::{
         client::LayerSetting,
-        config_source::{ConfigFile, Property, PropertySource, split_list},
         document::Entry,
+        frameworks::config_source::{ConfigFile, Property, PropertySource, split_list},
         syntax::yaml::{Leaf, Shape},
     },
     kafka::KeyId,

@@ -10,7 +10,7 @@ use crate::{
     base::{rule_id, version::VersionSet},
     input::{
         client::{Correction, LayerOrigin, LayerSetting, LayerValue, Problem},
-        config_source::{Environment, PropertyDefinition, Versions, known_text},
+        frameworks::config_source::{Environment, PropertyDefinition, Versions, known_text},
         syntax::yaml::Shape,
     },
 };

@@ -2,9 +2,7 @@
 
 use crate::{
     base::version::{VersionSet, releases},
-    input::assembly::FrameworkVersion,
-    input::client::Caveat,
-    input::config_source::Versions,
+    input::{assembly::FrameworkVersion, client::Caveat, frameworks::config_source::Versions},
     kafka::{DeliveryGuarantee, Role},
 };
 

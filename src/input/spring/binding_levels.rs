@@ -9,8 +9,10 @@ use crate::{
     base::rule_id,
     input::{
         client::{Correction, Problem, Receiver},
-        config_source::{Environment, Property, PropertyDefinition, is_for_other_role, relaxed_name},
         document::{ClientKind, Syntax},
+        frameworks::config_source::{
+            Environment, Property, PropertyDefinition, is_for_other_role, relaxed_name,
+        },
     },
 };
 

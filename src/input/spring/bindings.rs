@@ -5,10 +5,12 @@ use std::{collections::BTreeMap, sync::Arc};
 use super::{binder_libraries::STREAMS_LIBRARY, declared::RequestedClients};
 use crate::{
     base::sort::group_by_key,
-    input::config_source::{
-        Environment, Level, Property, PropertyDefinition, PropertySource, Versions, relaxed_name,
+    input::{
+        document::ClientKind,
+        frameworks::config_source::{
+            Environment, Level, Property, PropertyDefinition, PropertySource, Versions, relaxed_name,
+        },
     },
-    input::document::ClientKind,
 };
 
 pub(super) const STREAM: &str = "spring.cloud.stream";

@@ -17,11 +17,11 @@ use crate::{
         client::{
             Caveat, Correction, Host, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
         },
-        config_source::{
+        document::{Because, ClientKind, FrameworkDefault},
+        frameworks::config_source::{
             ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults,
             is_for_other_role, known_text, relaxed_name,
         },
-        document::{Because, ClientKind, FrameworkDefault},
     },
     kafka::prefix::PrefixKind,
 };

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use crate::input::{
     assembly::Files,
-    config_source::{Environment, Versions},
     document::Gap,
+    frameworks::config_source::{Environment, Versions},
     layout::{Dependencies, module_of},
 };
 

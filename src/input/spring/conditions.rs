@@ -3,7 +3,7 @@
 use super::expression;
 use crate::{
     base::{placeholder, stage},
-    input::config_source::Environment,
+    input::frameworks::config_source::Environment,
 };
 
 /// Returns the profiles that stand for a stage. An application runs in one stage, and may add any other profile to it.

@@ -19,12 +19,12 @@ use crate::{
     base::source::{file_name, normalize_path},
     input::{
         client::LayerValue,
-        config_source::{
+        document::{Gap, Limit, UNKNOWN},
+        frameworks::config_source::{
             ConfigRepository, EXTENSIONS, Environment, LaunchContext, Level, Property, PropertySource,
             ServedScope, ServerOverride, are_outside_locations, is_yaml, path_for_profile, profile_of,
             split_list,
         },
-        document::{Gap, Limit, UNKNOWN},
         syntax::yaml::Shape,
     },
 };

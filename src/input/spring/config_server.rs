@@ -1,10 +1,10 @@
 //! Finds out whether an application is a client of Spring Cloud Config, and what it asks the server for.
 
-use crate::{
-    input::config_source::{
+use crate::input::{
+    document::Gap,
+    frameworks::config_source::{
         ConfigRepository, Environment, LaunchContext, PropertyDefinition, are_outside_locations, split_list,
     },
-    input::document::Gap,
 };
 
 pub(super) const IMPORT_PREFIX: &str = "configserver:";

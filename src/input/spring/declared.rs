@@ -5,7 +5,7 @@ use std::{borrow::Cow, collections::BTreeMap};
 use super::conditions::BeanCondition;
 use crate::{
     base::source::FileSpan,
-    input::{config_source::Environment, document::ClientKind},
+    input::{document::ClientKind, frameworks::config_source::Environment},
 };
 
 /// The clients that source code asks Spring for. The default stands for code that is not in view.

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     base::version::{VersionSet, releases},
-    input::config_source::relaxed_name,
+    input::frameworks::config_source::relaxed_name,
 };
 
 /// Describes how Spring maps a property to a Kafka client setting.

@@ -17,7 +17,7 @@ use super::{
     stream, streams_binder,
 };
 #[cfg(feature = "tree-sitter")]
-use crate::input::config_source::{ConfigFile, Level};
+use crate::input::frameworks::config_source::{ConfigFile, Level};
 use crate::{
     base::rule_id,
     input::{
@@ -25,11 +25,11 @@ use crate::{
             Caveat, FrameworkCommits, Host, LayerSetting, MANUAL_ACK_MODES, OffsetLink, OffsetRoute,
             OtherReader,
         },
-        config_source::{
+        document::ClientKind,
+        frameworks::config_source::{
             AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition,
             Versions, audit, is_for_other_role, relaxed_name,
         },
-        document::ClientKind,
     },
 };
 

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use crate::{
     base::version::{Version, VersionSet, release},
-    input::config_source::relaxed_name,
+    input::frameworks::config_source::relaxed_name,
 };
 
 /// The property table. Its columns are the name, the value type, the client setting or `-`, and the first and
@@ -186,7 +186,7 @@ mod tests {
     fn every_property_is_audited() {
         for name in names() {
             assert!(
-                crate::input::config_source::audit::SPRING.has("boot", name),
+                crate::input::frameworks::config_source::audit::SPRING.has("boot", name),
                 "{name} has no row in the audit"
             );
         }

@@ -5,7 +5,10 @@ use super::{
     keys,
     names::{elements, to_kebab_case},
 };
-use crate::{input::config_source::relaxed_name, input::document::ClientKind, kafka::KeyId};
+use crate::{
+    input::{document::ClientKind, frameworks::config_source::relaxed_name},
+    kafka::KeyId,
+};
 
 /// Returns the Kafka client setting that the trailing elements of a property name refer to, in any spelling.
 pub(super) fn client_key(names: &[&str]) -> Option<KeyId> {

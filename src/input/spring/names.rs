@@ -73,7 +73,7 @@ mod tests {
     #[test]
     fn word_separators_and_case_are_ignored() {
         for name in ["bootstrap-servers", "bootstrapServers", "bootstrap_servers", "BOOTSTRAPSERVERS"] {
-            assert_eq!(crate::input::config_source::relaxed_name(name), "bootstrapservers");
+            assert_eq!(crate::input::frameworks::config_source::relaxed_name(name), "bootstrapservers");
         }
         for name in ["session-timeout-ms", "sessionTimeoutMs", "SESSION_TIMEOUT_MS"] {
             assert_eq!(to_kebab_case(name), "session-timeout-ms");

@@ -8,12 +8,18 @@ use super::{
     sources::APPLICATION_JSON,
 };
 use crate::{
-    base::rule_id,
-    base::stage::Stage,
-    base::version::{VersionSet, releases},
-    input::client::{LayerValue, Problem},
-    input::config_source::{Environment, LaunchContext, PROFILE_SETS, Property, profile_of, split_list},
-    input::document::Gap,
+    base::{
+        rule_id,
+        stage::Stage,
+        version::{VersionSet, releases},
+    },
+    input::{
+        client::{LayerValue, Problem},
+        document::Gap,
+        frameworks::config_source::{
+            Environment, LaunchContext, PROFILE_SETS, Property, profile_of, split_list,
+        },
+    },
     kafka::DeliveryUse,
 };
 

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::input::{
     client::{Caveat, MANUAL_ACK_MODES},
-    config_source::{ClientDraft, Environment},
+    frameworks::config_source::{ClientDraft, Environment},
 };
 
 /// The size of Reactor's largest tuple, which limits the inputs of a function.

@@ -9,7 +9,7 @@ use crate::{
     base::{source::Span, text::is_digits},
     input::{
         client::{Editable, LayerSetting},
-        config_source::{ConfigFile, Property, PropertySource},
+        frameworks::config_source::{ConfigFile, Property, PropertySource},
         syntax::yaml::Shape,
     },
 };

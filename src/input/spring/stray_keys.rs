@@ -14,8 +14,10 @@ use crate::{
     base::rule_id,
     input::{
         client::Problem,
-        config_source::{BoundClients, ClientDraft, Environment, Property, is_for_other_role, relaxed_name},
         document::ClientKind,
+        frameworks::config_source::{
+            BoundClients, ClientDraft, Environment, Property, is_for_other_role, relaxed_name,
+        },
     },
 };
 

@@ -17,10 +17,10 @@ use crate::{
     },
     input::{
         client::{Caveat, Host, LayerOrigin, LayerSetting, LayerValue, Problem},
-        config_source::{
+        document::{Because, ClientKind, FrameworkDefault},
+        frameworks::config_source::{
             ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
         },
-        document::{Because, ClientKind, FrameworkDefault},
     },
     kafka::{DeliveryGuarantee, java_trim},
 };

@@ -13,8 +13,8 @@ use crate::{
     base::version::{VersionSet, releases},
     input::{
         client::{Host, LayerSetting},
-        config_source::{ClientDraft, is_for_other_role, known_text},
         document::ClientKind,
+        frameworks::config_source::{ClientDraft, is_for_other_role, known_text},
     },
     kafka::{DeliveryUse, KeyId},
 };

@@ -7,7 +7,7 @@
 use std::{collections::HashMap, sync::LazyLock};
 
 use super::keys;
-use crate::input::config_source::variable_name;
+use crate::input::frameworks::config_source::variable_name;
 
 /// Spring Boot's Kafka properties, keyed by each environment variable name that sets them, without the
 /// prefix.

@@ -3,14 +3,15 @@
 use super::cursor::Cursor;
 use crate::{
     base::version::Version,
-    input::application,
-    input::config_source::relaxed_name,
-    input::document::Syntax,
-    input::spring::{self, PropertyDescription},
+    input::{
+        application,
+        document::Syntax,
+        frameworks::config_source::relaxed_name,
+        spring::{self, PropertyDescription},
+    },
     kafka::{ClientType, KeyId, Role, family::Trait, key},
     lsp::{clients::DocumentClients, key_info::KeyInfo, workspace::OpenDocument},
-    model::classify::is_named_for_kafka,
-    model::resolve::ClientConfig,
+    model::{classify::is_named_for_kafka, resolve::ClientConfig},
 };
 
 /// A made-up key, inserted to see which clients receive it. Unlike a real key, it does not make an unrelated

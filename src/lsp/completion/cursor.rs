@@ -3,7 +3,7 @@
 
 use crate::{
     base::source::{Source, Span},
-    input::{config_source::is_yaml, reader, syntax::env},
+    input::{frameworks::config_source::is_yaml, reader, syntax::env},
     lsp::positions::BYTE_ORDER_MARK,
 };
 

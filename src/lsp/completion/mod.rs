@@ -9,7 +9,7 @@ use gen_lsp_types::{CompletionItem, CompletionItemKind, CompletionList, Position
 
 use self::{candidates::KeyCandidate, cursor::Cursor};
 use super::{positions, workspace::OpenDocument};
-use crate::input::config_source::relaxed_name;
+use crate::input::frameworks::config_source::relaxed_name;
 
 pub(super) fn complete(document: OpenDocument<'_>, position: Position) -> Option<CompletionList> {
     let source = document.buffer.source();

@@ -26,8 +26,8 @@ use crate::{
     input::{
         application::is_framework_key,
         client::{Client, ParsedFile},
-        config_source::is_application_file,
         document::ClientKind,
+        frameworks::config_source::is_application_file,
         layout::is_source_code,
     },
     kafka::Role,

@@ -17,8 +17,8 @@ use crate::{
     base::{source::FileSpan, version::Version},
     input::{
         client::{Client, LayeredClient},
-        config_source::is_application_file,
         document::{Gap, GapKind, NamedEnvironment, ServiceName},
+        frameworks::config_source::is_application_file,
         layout::stage_suffix,
     },
     kafka::{DeliveryGuarantee, KeyId, Role, SerializerKey},

@@ -6,7 +6,7 @@ use crate::{
     base::source::{FileSpan, Source},
     input::{
         client::{Client, LayerSetting},
-        config_source::profiles_at,
+        frameworks::config_source::profiles_at,
     },
 };
 

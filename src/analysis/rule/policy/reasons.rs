@@ -22,9 +22,9 @@ use crate::{
         client::{
             BranchVariation, Client, ClientEntry, ExactlyOnceSink, Explicit, Host, Inference, OtherReader,
         },
-        config_source::is_application_file,
         document::ClientKind,
         evidence::mentions,
+        frameworks::config_source::is_application_file,
         layout::{is_form, is_source_code},
     },
     kafka::{ClientType, KeyId, Role, family::lookup, java_trim, key},

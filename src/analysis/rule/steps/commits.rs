@@ -5,7 +5,7 @@ use crate::{
     base::version::Family,
     input::{
         client::{Client, ClientEntry, FrameworkCommits, Host, LayeredClient, MANUAL_ACK_MODES},
-        config_source::relaxed_name,
+        frameworks::config_source::relaxed_name,
         reader::is_source_code,
         spring::ACK_MODE,
     },

@@ -24,11 +24,11 @@ use crate::{
         application::config_repository_of,
         assembly::Files,
         client::{ClientLayer, LayerSetting, LayeredClient},
-        config_source::is_application_file,
         evidence::{
             Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,
             squash,
         },
+        frameworks::config_source::is_application_file,
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_source_code, split_words},
         overlays::{charts_around, values_in},
         ownership::{OwnedLine, ProjectSearch, Reach, evidence_in, service_of},

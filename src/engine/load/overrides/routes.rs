@@ -8,8 +8,8 @@ use crate::{
     input::{
         assembly::Files,
         client::{LayerSetting, LayerValue, Provenance},
-        config_source::{ConfigFiles, is_application_file, is_yaml},
         evidence::{find_assignments, words},
+        frameworks::config_source::{ConfigFiles, is_application_file, is_yaml},
         layout::is_source_code,
     },
     kafka::KeyId,

@@ -15,8 +15,8 @@ use crate::{
     },
     input::{
         assembly::Files,
-        config_source::is_yaml,
         document::NamedEnvironment,
+        frameworks::config_source::is_yaml,
         overlays::{Tool, dependency_directory, units_of},
         syntax::{tree::Node, yaml},
     },

@@ -14,7 +14,7 @@ use crate::{
         },
         assembly::Files,
         client::Host,
-        config_source::{
+        frameworks::config_source::{
             ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_bootstrap_file, is_yaml,
         },
     },

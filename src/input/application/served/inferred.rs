@@ -9,11 +9,11 @@ use std::{
 use super::{contents, names};
 use crate::{
     base::source::file_name,
-    input::layout::{MAIN_SOURCES, is_hidden, subdirectories},
     input::{
         application::mixed_files::has_only_bare_address,
         assembly::Files,
-        config_source::{ConfigRepository, SearchLocation, is_application_file},
+        frameworks::config_source::{ConfigRepository, SearchLocation, is_application_file},
+        layout::{MAIN_SOURCES, is_hidden, subdirectories},
     },
     kafka::DeliveryUse,
 };

@@ -10,7 +10,7 @@ use crate::{
     base::sort::sorted_unique,
     input::{
         assembly::Files,
-        config_source::{ConfigRepository, EXTENSIONS, ResourceLayout, file_stem},
+        frameworks::config_source::{ConfigRepository, EXTENSIONS, ResourceLayout, file_stem},
         layout::{MAIN_RESOURCES, SourceSet},
     },
 };

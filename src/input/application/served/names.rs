@@ -11,15 +11,14 @@ use std::{
 
 use super::contents;
 use crate::{
-    base::source::file_name,
-    base::stage::is_stage,
+    base::{source::file_name, stage::is_stage},
     input::{
         application::{
             detect,
             mixed_files::{FileUse, Loading},
         },
         assembly::Files,
-        config_source::{
+        frameworks::config_source::{
             ConfigFile, ConfigRepository, file_stem, is_application_file, profile_of, split_list,
         },
     },

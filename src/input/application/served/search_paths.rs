@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::{
     base::vfs::FileKind,
-    input::{assembly::Files, config_source::SearchLocation, layout::is_hidden},
+    input::{assembly::Files, frameworks::config_source::SearchLocation, layout::is_hidden},
 };
 
 /// The most wildcards that the name of one directory may have. Matching takes exponential time in their number.

@@ -11,14 +11,14 @@ use crate::{
         sort::sorted_unique,
         source::{file_name, normalize_path},
     },
-    input::layout::{Dependencies, MAIN_RESOURCES},
     input::{
         application::paths::application_files,
         assembly::{ConfigServer, Files},
-        config_source::{
+        frameworks::config_source::{
             AppFramework, ConfigRepository, Environment, LaunchContext, PropertyDefinition, ResourceLayout,
             ServerOverride, Versions, file_stem, is_bootstrap_file, relaxed_name,
         },
+        layout::{Dependencies, MAIN_RESOURCES},
         spring::{Spring, requested_names},
     },
 };

@@ -18,7 +18,7 @@ use crate::{
             site::{Constant, HOLE, KeyForm, Location, Write, WritePlace},
             source_file::SourceFile,
         },
-        config_source::{Versions, audit::Audit},
+        frameworks::config_source::{Versions, audit::Audit},
     },
 };
 

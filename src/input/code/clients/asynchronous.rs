@@ -10,7 +10,7 @@ use crate::{
             module::Module,
             source_file::SourceFile,
         },
-        config_source::audit::Audit,
+        frameworks::config_source::audit::Audit,
     },
 };
 

@@ -13,7 +13,6 @@ use crate::{
         assembly::Files,
         client::{LayerSetting, LayerValue, LayeredClient},
         code::{constants, module::Module, source_file::SourceFile},
-        config_source::{is_application_file, known_text},
         document::GapKind,
         evidence::{
             access::{Access, KeyConstant, accesses_to_constant, accesses_to_key, declares},
@@ -21,6 +20,7 @@ use crate::{
             lookups::{LOGIN_PROPERTY, supplies_login},
             without_comments,
         },
+        frameworks::config_source::{is_application_file, known_text},
         layout::{is_source_tree, is_test_code},
     },
     kafka::Role,

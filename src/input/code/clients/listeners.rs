@@ -23,7 +23,7 @@ use crate::{
             site::{CodeClient, HOLE, is_known},
             source_file::SourceFile,
         },
-        config_source::audit,
+        frameworks::config_source::audit,
         spring::ACK_MODE,
     },
     kafka::Role,

@@ -12,7 +12,7 @@ use crate::{
             eval::Interpolated,
             site::{HOLE, Location, RANDOM},
         },
-        config_source::known_text,
+        frameworks::config_source::known_text,
     },
 };
 

@@ -15,8 +15,8 @@ use crate::{
             site::{HOLE, is_known},
             source_file::SourceFile,
         },
-        config_source::audit::MICRONAUT,
         document::{ClientKind, UNKNOWN},
+        frameworks::config_source::audit::MICRONAUT,
         micronaut::AnnotatedClient,
     },
 };

@@ -9,19 +9,19 @@ use std::{
 use foldhash::HashSet;
 
 use crate::{
-    base::rule_id,
-    base::source::Source,
-    base::text::simple_name,
-    input::assembly::Files,
-    input::client::{LayeredClient, OtherReader},
-    input::code::{
-        ir::{ClassDef, ExprKind, LiteralValue},
-        module::Module,
+    base::{rule_id, source::Source, text::simple_name},
+    input::{
+        assembly::Files,
+        client::{LayeredClient, OtherReader},
+        code::{
+            ir::{ClassDef, ExprKind, LiteralValue},
+            module::Module,
+        },
+        evidence::{code_with, without_comments},
+        frameworks::config_source::relaxed_name,
+        layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
+        spring::documented_name,
     },
-    input::config_source::relaxed_name,
-    input::evidence::{code_with, without_comments},
-    input::layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
-    input::spring::documented_name,
     kafka::KeyId,
 };
 

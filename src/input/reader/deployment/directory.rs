@@ -8,7 +8,7 @@ use std::{
 };
 
 use super::project_tree::has_modules;
-pub(super) use crate::{base::source::file_name, input::config_source::is_yaml};
+pub(super) use crate::{base::source::file_name, input::frameworks::config_source::is_yaml};
 use crate::{
     base::{source::Source, vfs::FileKind},
     input::{

@@ -19,12 +19,12 @@ use crate::{
         application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
         assembly::{Assembly, Files},
         client::{LayerSetting, LayeredClient},
-        config_source::EXTENSIONS,
         deployments::{
             container::{Deployment, report_shared_ids},
             files::yaml_file,
         },
         document::{ContainerId, Gap, GapKind},
+        frameworks::config_source::EXTENSIONS,
         layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
     },
 };

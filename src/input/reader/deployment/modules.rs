@@ -12,8 +12,8 @@ use super::{
 use crate::input::{
     application::written_names,
     assembly::Files,
-    config_source::relaxed_name,
     deployments::container::ModuleQuery,
+    frameworks::config_source::relaxed_name,
     layout::{MAIN_RESOURCES, artifact_name, is_runnable},
 };
 

@@ -7,9 +7,11 @@ use std::{
 
 use crate::{
     base::vfs::DirEntry,
-    input::assembly::Files,
-    input::config_source::{is_application_file, is_yaml},
-    input::layout::{directories, is_runnable},
+    input::{
+        assembly::Files,
+        frameworks::config_source::{is_application_file, is_yaml},
+        layout::{directories, is_runnable},
+    },
 };
 
 pub(super) struct ProjectTree {

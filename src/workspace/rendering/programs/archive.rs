@@ -8,7 +8,7 @@ use std::{
 use flate2::{Compression, read::MultiGzDecoder, write::GzEncoder};
 
 use super::staging::MAX_INPUT_MIB;
-use crate::{base::vfs::FileSystem, input::config_source::is_yaml};
+use crate::{base::vfs::FileSystem, input::frameworks::config_source::is_yaml};
 
 const MAX_DEPTH: usize = 8;
 

@@ -28,9 +28,9 @@ use crate::{
     input::{
         assembly::Files,
         client::{Client, Host},
-        config_source::is_application_file,
         document::{Gap, GapKind},
         evidence::{Evidence, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash},
+        frameworks::config_source::is_application_file,
         layout::{Dependencies, build_root, deployed_module, is_module_file, is_source_code},
         overlays::{charts_around, patches_in},
         ownership::{OwnedLine, Owner, includes, service_of},

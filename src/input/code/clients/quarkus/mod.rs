@@ -25,8 +25,8 @@ use crate::{
             site::{CodeClient, Location, is_known},
             source_file::SourceFile,
         },
-        config_source::{audit::SMALLRYE, is_for_other_role},
         document::ClientKind,
+        frameworks::config_source::{audit::SMALLRYE, is_for_other_role},
         quarkus::{DeclaredChannels, is_global_setting},
     },
 };

@@ -22,7 +22,7 @@ use crate::{
             site::Location,
             source_file::SourceFile,
         },
-        config_source::relaxed_name,
+        frameworks::config_source::relaxed_name,
         spring::ACK_MODE,
     },
 };

@@ -2,22 +2,25 @@
 
 use super::regions::{encloses, method_location, whole_file};
 use crate::{
-    base::sort::sorted_unique,
-    base::stage::means_production,
-    input::application::{Application, Scenario},
-    input::client::LayeredClient,
-    input::code::{
-        clients::{
-            annotations::{array_elements, constant_text, jvm_files_mentioning},
-            scan::ScannedFile,
+    base::{sort::sorted_unique, stage::means_production},
+    input::{
+        application::{Application, Scenario},
+        client::LayeredClient,
+        code::{
+            clients::{
+                annotations::{array_elements, constant_text, jvm_files_mentioning},
+                scan::ScannedFile,
+            },
+            ir::{
+                Annotation, ClassDef, Expr, ExprKind, Function, LiteralValue, Modifiers, qualify, simple_name,
+            },
+            module::Module,
+            site::{Location, is_known},
+            source_file::SourceFile,
         },
-        ir::{Annotation, ClassDef, Expr, ExprKind, Function, LiteralValue, Modifiers, qualify, simple_name},
-        module::Module,
-        site::{Location, is_known},
-        source_file::SourceFile,
+        frameworks::config_source::Environment,
+        spring::{BeanCondition, stage_profiles},
     },
-    input::config_source::Environment,
-    input::spring::{BeanCondition, stage_profiles},
 };
 
 /// The annotations that make Spring create an instance of a class.

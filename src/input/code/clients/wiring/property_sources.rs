@@ -5,14 +5,16 @@ use std::path::PathBuf;
 use super::bean_index::BeanIndex;
 use crate::{
     base::source::{Source, normalize_path},
-    input::client::{LayerSetting, LayerValue, LayeredClient},
-    input::code::{
-        clients::annotations::{array_elements, constant_text, jvm_files_mentioning},
-        site::Location,
+    input::{
+        client::{LayerSetting, LayerValue, LayeredClient},
+        code::{
+            clients::annotations::{array_elements, constant_text, jvm_files_mentioning},
+            site::Location,
+        },
+        document::ClientKind,
+        frameworks::config_source::ConfigFiles,
+        spring::kafka_properties_in,
     },
-    input::config_source::ConfigFiles,
-    input::document::ClientKind,
-    input::spring::kafka_properties_in,
     kafka::DeliveryUse,
 };
 

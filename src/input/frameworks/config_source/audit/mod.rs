@@ -12,13 +12,10 @@
 
 use std::sync::LazyLock;
 
-use super::{environment::Environment, names::relaxed_name};
+use super::{environment::Environment, framework::Versions, names::relaxed_name};
 use crate::{
     base::source::FileSpan,
-    input::{
-        client::{Caveat, CaveatEffect},
-        config_source::framework::Versions,
-    },
+    input::client::{Caveat, CaveatEffect},
     kafka::DeliveryGuarantee,
 };
 

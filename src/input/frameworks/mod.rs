@@ -1,0 +1,5 @@
+//! Reads the clients that a framework or a library builds from its own configuration.
+//!
+//! `application` finds the applications of `spring`, `quarkus`, `micronaut` and `camel`, and `config_source` loads their files.
+
+pub(crate) mod config_source;
