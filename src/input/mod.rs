@@ -20,7 +20,6 @@ pub(crate) mod librdkafka;
 pub(crate) mod micronaut;
 pub(crate) mod overlays;
 pub(crate) mod ownership;
-pub(crate) mod quarkus;
 pub mod reader;
 pub(crate) mod spring;
 pub(crate) mod syntax;

@@ -6,11 +6,13 @@ use super::module::bind_with_code;
 use crate::input::{
     client::{LayerSetting, LayeredClient},
     document::{Gap, GapKind},
-    frameworks::config_source::{
-        AppFramework, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, build_clients,
-        known_text, variable_name,
+    frameworks::{
+        config_source::{
+            AppFramework, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, build_clients,
+            known_text, variable_name,
+        },
+        quarkus::Quarkus,
     },
-    quarkus::Quarkus,
     spring::{RequestedClients, Spring},
 };
 

@@ -18,13 +18,15 @@ use crate::{
         camel,
         client::{ClientLayer, Host, LayerSetting, LayerValue, LayeredClient},
         document::{ClientKind, Gap},
-        frameworks::config_source::{
-            AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext, ResourceLayout,
-            Versions, build_clients, build_layers, is_yaml,
+        frameworks::{
+            config_source::{
+                AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext,
+                ResourceLayout, Versions, build_clients, build_layers, is_yaml,
+            },
+            quarkus::{Quarkus, has_registry_extension},
         },
         layout::{MAIN_RESOURCES, SourceSet},
         micronaut::{self, AnnotatedClient},
-        quarkus::{Quarkus, has_registry_extension},
         spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
     },
 };

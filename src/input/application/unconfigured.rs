@@ -9,8 +9,10 @@ use super::{
 use crate::input::{
     assembly::Files,
     client::{LayerSetting, LayeredClient},
-    frameworks::config_source::{Environment, Level, Property, PropertySource, build_clients},
-    quarkus::Quarkus,
+    frameworks::{
+        config_source::{Environment, Level, Property, PropertySource, build_clients},
+        quarkus::Quarkus,
+    },
     spring::{RequestedClients, Spring},
 };
 

@@ -3,3 +3,4 @@
 //! `application` finds the applications of `spring`, `quarkus`, `micronaut` and `camel`, and `config_source` loads their files.
 
 pub(crate) mod config_source;
+pub(crate) mod quarkus;

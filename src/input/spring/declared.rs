@@ -32,7 +32,7 @@ pub(crate) struct RequestedClients {
     /// Whether neither a bean nor a class can be a function.
     pub(crate) has_no_functions: bool,
     /// The channels, if the framework is Quarkus instead.
-    pub(crate) channels: crate::input::quarkus::DeclaredChannels,
+    pub(crate) channels: crate::input::frameworks::quarkus::DeclaredChannels,
 }
 
 /// A bean that Spring Cloud Stream can bind: a supplier, a function or a consumer.

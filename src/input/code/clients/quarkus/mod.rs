@@ -1,7 +1,7 @@
 //! Reads how a module's code uses the channels of SmallRye Reactive Messaging.
 //!
 //! The input is a module's annotations, such as `@Incoming`, and its dependencies. The result is a [`ChannelUsage`].
-//! It tells `input::quarkus` which channels the code declares, and adds caveats and open layers to their clients.
+//! It tells `input::frameworks::quarkus` which channels the code declares, and adds caveats and open layers to their clients.
 //!
 //! Start with [`ChannelUsage::read`] in this file.
 
@@ -26,8 +26,10 @@ use crate::{
             source_file::SourceFile,
         },
         document::ClientKind,
-        frameworks::config_source::{audit::SMALLRYE, is_for_other_role},
-        quarkus::{DeclaredChannels, is_global_setting},
+        frameworks::{
+            config_source::{audit::SMALLRYE, is_for_other_role},
+            quarkus::{DeclaredChannels, is_global_setting},
+        },
     },
 };
 
