@@ -8,7 +8,7 @@ use crate::kafka::read_rows;
 const TABLES: &[(&str, usize)] = &[
     ("src/analysis/rule/native/names.tsv", 0),
     ("src/input/camel/options.tsv", 1),
-    ("src/input/spring/keys.tsv", 0),
+    ("src/input/frameworks/spring/keys.tsv", 0),
     ("src/kafka/broker.tsv", 0),
     ("src/kafka/family/librdkafka.tsv", 0),
     ("src/kafka/keys.tsv", 1),

@@ -21,6 +21,5 @@ pub(crate) mod micronaut;
 pub(crate) mod overlays;
 pub(crate) mod ownership;
 pub mod reader;
-pub(crate) mod spring;
 pub(crate) mod syntax;
 pub(crate) mod vendored;

@@ -11,7 +11,7 @@ use crate::{
     },
     input::{
         client::{Client, LayeredClient},
-        spring::PropertyDescription,
+        frameworks::spring::PropertyDescription,
     },
     kafka::{HIDDEN, KeyId, is_public_setting, redacted},
     model::{effective::SetBy, resolve::ClientConfig},

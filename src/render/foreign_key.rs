@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     analysis::rule::{Foreign, KeyOwner},
-    input::spring::PropertyDescription,
+    input::frameworks::spring::PropertyDescription,
     kafka::{BrokerSetting, Role, description_of},
     model::framework::{Accepts, Framework, FrameworkKey, Prefixed},
 };

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use crate::{input::spring::PropertyDescription, kafka::KeyId};
+use crate::{input::frameworks::spring::PropertyDescription, kafka::KeyId};
 
 /// The maximum number of bytes that a `*` matches.
 const MAX_GAP: usize = 400;

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use super::related_rules;
 use crate::{
     analysis::rule::{Foreign, KeyOwner},
-    input::spring::{self, PropertyDescription},
+    input::frameworks::spring::{self, PropertyDescription},
     kafka::{BrokerSetting, KeyId},
     model::framework::{FrameworkKey, Prefixed},
     render::{TextStyle, family_key, foreign_key, key},

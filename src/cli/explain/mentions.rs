@@ -2,7 +2,7 @@
 
 use crate::{
     analysis::symptom::{is_prose, to_dotted},
-    input::spring::PropertyDescription,
+    input::frameworks::spring::PropertyDescription,
     kafka::KeyId,
     render::foreign_key,
 };

@@ -15,7 +15,7 @@ use crate::{
     },
     base::{rule_id, source::Source},
     engine::load::{inventory::Inventory, loaded::LoadedFile},
-    input::{assembly::Files, document::ClientKind, reader, spring::ACK_MODE},
+    input::{assembly::Files, document::ClientKind, frameworks::spring::ACK_MODE, reader},
     kafka::Role,
     model::classify::classify,
 };

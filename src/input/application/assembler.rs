@@ -18,12 +18,14 @@ use crate::{
         assembly::{Assembler, Assembly, Files, SOURCE_CODE},
         client::{Host, LayerSetting, LayeredClient, ParsedFile, SettingLocation},
         document::Syntax,
-        frameworks::config_source::{
-            ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
+        frameworks::{
+            config_source::{
+                ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
+            },
+            spring::RequestedClients,
         },
         layout::{MAIN_RESOURCES, SourceSet, subdirectories},
         micronaut::AnnotatedClient,
-        spring::RequestedClients,
         syntax::yaml::is_unnamed_yaml,
     },
 };

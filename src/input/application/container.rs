@@ -12,8 +12,8 @@ use crate::input::{
             known_text, variable_name,
         },
         quarkus::Quarkus,
+        spring::{RequestedClients, Spring},
     },
-    spring::{RequestedClients, Spring},
 };
 
 const PREFIXES: [(&dyn AppFramework, &[&str]); 2] = [

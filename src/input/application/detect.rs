@@ -12,10 +12,10 @@ use crate::{
         frameworks::{
             config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
             quarkus::Quarkus,
+            spring::Spring,
         },
         layout::is_source_code,
         micronaut::Micronaut,
-        spring::Spring,
     },
     kafka::KeyId,
 };

@@ -8,9 +8,11 @@ use std::{path::Path, sync::Arc};
 
 use crate::input::{
     assembly::Files,
-    frameworks::config_source::{ConfigFile, ConfigFiles, Level, is_application_file},
+    frameworks::{
+        config_source::{ConfigFile, ConfigFiles, Level, is_application_file},
+        spring::binding_properties,
+    },
     layout::{Dependencies, MAIN_RESOURCES},
-    spring::binding_properties,
 };
 
 /// Returns the levels with the bindings of the libraries that the application in `resources` includes.

@@ -24,10 +24,10 @@ use crate::{
                 ResourceLayout, Versions, build_clients, build_layers, is_yaml,
             },
             quarkus::{Quarkus, has_registry_extension},
+            spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
         },
         layout::{MAIN_RESOURCES, SourceSet},
         micronaut::{self, AnnotatedClient},
-        spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
     },
 };
 

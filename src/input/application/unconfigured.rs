@@ -12,8 +12,8 @@ use crate::input::{
     frameworks::{
         config_source::{Environment, Level, Property, PropertySource, build_clients},
         quarkus::Quarkus,
+        spring::{RequestedClients, Spring},
     },
-    spring::{RequestedClients, Spring},
 };
 
 /// Returns the clients that code declares, with the framework's defaults. They are listed at `anchor`, which is in a

@@ -4,3 +4,4 @@
 
 pub(crate) mod config_source;
 pub(crate) mod quarkus;
+pub(crate) mod spring;

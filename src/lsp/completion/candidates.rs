@@ -6,8 +6,10 @@ use crate::{
     input::{
         application,
         document::Syntax,
-        frameworks::config_source::relaxed_name,
-        spring::{self, PropertyDescription},
+        frameworks::{
+            config_source::relaxed_name,
+            spring::{self, PropertyDescription},
+        },
     },
     kafka::{ClientType, KeyId, Role, family::Trait, key},
     lsp::{clients::DocumentClients, key_info::KeyInfo, workspace::OpenDocument},

@@ -8,7 +8,7 @@ use std::{
 use super::{Detector, bindings::declarations_for};
 use crate::{
     base::vfs::{FileSystem, Memory},
-    input::spring::stream_binders,
+    input::frameworks::spring::stream_binders,
 };
 
 /// Determines which directories depend on a set of build files, by comparing the detected releases with those

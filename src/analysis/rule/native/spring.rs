@@ -12,7 +12,7 @@ use crate::{
     input::{
         client::{Client, ClientEntry, Correction, Host},
         document::Syntax,
-        spring,
+        frameworks::spring,
     },
     kafka::{ClientType, KeyId, Role, key, prefix::PrefixKind},
 };

@@ -5,9 +5,8 @@ use crate::{
     base::version::Family,
     input::{
         client::{Client, ClientEntry, FrameworkCommits, Host, LayeredClient, MANUAL_ACK_MODES},
-        frameworks::config_source::relaxed_name,
+        frameworks::{config_source::relaxed_name, spring::ACK_MODE},
         reader::is_source_code,
-        spring::ACK_MODE,
     },
 };
 

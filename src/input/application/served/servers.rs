@@ -14,12 +14,14 @@ use crate::{
     input::{
         application::paths::application_files,
         assembly::{ConfigServer, Files},
-        frameworks::config_source::{
-            AppFramework, ConfigRepository, Environment, LaunchContext, PropertyDefinition, ResourceLayout,
-            ServerOverride, Versions, file_stem, is_bootstrap_file, relaxed_name,
+        frameworks::{
+            config_source::{
+                AppFramework, ConfigRepository, Environment, LaunchContext, PropertyDefinition,
+                ResourceLayout, ServerOverride, Versions, file_stem, is_bootstrap_file, relaxed_name,
+            },
+            spring::{Spring, requested_names},
         },
         layout::{Dependencies, MAIN_RESOURCES},
-        spring::{Spring, requested_names},
     },
 };
 

@@ -12,7 +12,7 @@ use crate::{
         },
         code::keys::is_delivery_key,
         document::ClientKind,
-        spring::{ACK_MODE, is_transaction_prefix},
+        frameworks::spring::{ACK_MODE, is_transaction_prefix},
     },
     kafka::{self, KeyId, Role},
 };

@@ -22,7 +22,7 @@ use crate::{
             jvm::{FLINK, KAFKA},
             site::{CodeClient, ConfigStep, Constant, HOLE, KeyForm, OpenReason, RANDOM, RuntimeType, Write},
         },
-        spring::TRANSACTION_PREFIX,
+        frameworks::spring::TRANSACTION_PREFIX,
         syntax::properties,
     },
     kafka::{Role, is_secret_key},

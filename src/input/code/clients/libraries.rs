@@ -14,7 +14,7 @@ use crate::{
             target::{ClientTarget, ImpliedSettings},
         },
         document::{ClientKind, Gap},
-        spring::releases_without_auto_commit,
+        frameworks::spring::releases_without_auto_commit,
     },
     kafka::Role,
 };

@@ -23,8 +23,7 @@ use crate::{
             site::{CodeClient, HOLE, is_known},
             source_file::SourceFile,
         },
-        frameworks::config_source::audit,
-        spring::ACK_MODE,
+        frameworks::{config_source::audit, spring::ACK_MODE},
     },
     kafka::Role,
 };

@@ -18,9 +18,8 @@ use crate::{
             module::Module,
         },
         evidence::{code_with, without_comments},
-        frameworks::config_source::relaxed_name,
+        frameworks::{config_source::relaxed_name, spring::documented_name},
         layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
-        spring::documented_name,
     },
     kafka::KeyId,
 };

@@ -21,9 +21,8 @@ use crate::{
         client::{LayerSetting, LayeredClient},
         code::{languages::front_end, module::Module},
         document::{ClientKind, Gap, GapKind},
-        frameworks::config_source::is_application_file,
+        frameworks::{config_source::is_application_file, spring::RequestedClients},
         layout::MAIN_RESOURCES,
-        spring::RequestedClients,
     },
     kafka::Role,
 };

@@ -22,8 +22,7 @@ use crate::{
             site::Location,
             source_file::SourceFile,
         },
-        frameworks::config_source::relaxed_name,
-        spring::ACK_MODE,
+        frameworks::{config_source::relaxed_name, spring::ACK_MODE},
     },
 };
 

@@ -18,8 +18,10 @@ use crate::{
             site::{Location, is_known},
             source_file::SourceFile,
         },
-        frameworks::config_source::Environment,
-        spring::{BeanCondition, stage_profiles},
+        frameworks::{
+            config_source::Environment,
+            spring::{BeanCondition, stage_profiles},
+        },
     },
 };
 

@@ -14,7 +14,7 @@ use crate::{
             source_file::SourceFile,
         },
         document::ClientKind,
-        spring::{FunctionBean, RequestedClients},
+        frameworks::spring::{FunctionBean, RequestedClients},
     },
 };
 

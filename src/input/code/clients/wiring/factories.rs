@@ -27,7 +27,7 @@ use crate::{
             target::Configuration,
         },
         document::ClientKind,
-        spring::RequestedClients,
+        frameworks::spring::RequestedClients,
     },
     kafka::Role,
 };

@@ -24,8 +24,10 @@ use crate::{
             site::{CodeClient, Location, Write},
         },
         document::ClientKind::{self, Clients, Consumer, Producer, Streams},
-        frameworks::config_source::{audit, is_for_other_role},
-        spring::template_caveats,
+        frameworks::{
+            config_source::{audit, is_for_other_role},
+            spring::template_caveats,
+        },
     },
     kafka::DeliveryUse,
 };

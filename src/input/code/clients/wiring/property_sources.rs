@@ -12,8 +12,7 @@ use crate::{
             site::Location,
         },
         document::ClientKind,
-        frameworks::config_source::ConfigFiles,
-        spring::kafka_properties_in,
+        frameworks::{config_source::ConfigFiles, spring::kafka_properties_in},
     },
     kafka::DeliveryUse,
 };

@@ -11,7 +11,7 @@ use crate::input::{
         keys::is_delivery_key,
         site::{CodeClient, ConfigStep, Location, OpenReason},
     },
-    spring::RequestedClients,
+    frameworks::spring::RequestedClients,
 };
 
 /// Returns the sites of the inferred `clients` that presumably feed a client with an unknown map, and of the

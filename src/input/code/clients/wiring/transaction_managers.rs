@@ -18,8 +18,8 @@ use crate::{
             ir::{Annotation, ClassDef, Expr, ExprKind, Function, Passing, simple_name},
             module::Module,
         },
+        frameworks::spring::{TRANSACTION_PREFIX, is_transaction_prefix},
         layout::Dependency,
-        spring::{TRANSACTION_PREFIX, is_transaction_prefix},
     },
 };
 
