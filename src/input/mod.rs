@@ -17,7 +17,6 @@ pub(crate) mod flink;
 pub(crate) mod frameworks;
 pub(crate) mod layout;
 pub(crate) mod librdkafka;
-pub(crate) mod micronaut;
 pub(crate) mod overlays;
 pub(crate) mod ownership;
 pub mod reader;

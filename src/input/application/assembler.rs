@@ -22,10 +22,10 @@ use crate::{
             config_source::{
                 ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
             },
+            micronaut::AnnotatedClient,
             spring::RequestedClients,
         },
         layout::{MAIN_RESOURCES, SourceSet, subdirectories},
-        micronaut::AnnotatedClient,
         syntax::yaml::is_unnamed_yaml,
     },
 };

@@ -11,11 +11,11 @@ use crate::{
         document::{Entry, Syntax},
         frameworks::{
             config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
+            micronaut::Micronaut,
             quarkus::Quarkus,
             spring::Spring,
         },
         layout::is_source_code,
-        micronaut::Micronaut,
     },
     kafka::KeyId,
 };

@@ -23,11 +23,11 @@ use crate::{
                 AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext,
                 ResourceLayout, Versions, build_clients, build_layers, is_yaml,
             },
+            micronaut::{self, AnnotatedClient},
             quarkus::{Quarkus, has_registry_extension},
             spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
         },
         layout::{MAIN_RESOURCES, SourceSet},
-        micronaut::{self, AnnotatedClient},
     },
 };
 

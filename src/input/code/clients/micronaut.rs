@@ -16,8 +16,7 @@ use crate::{
             source_file::SourceFile,
         },
         document::{ClientKind, UNKNOWN},
-        frameworks::config_source::audit::MICRONAUT,
-        micronaut::AnnotatedClient,
+        frameworks::{config_source::audit::MICRONAUT, micronaut::AnnotatedClient},
     },
 };
 
