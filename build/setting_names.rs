@@ -7,7 +7,7 @@ use crate::kafka::read_rows;
 /// The tables that list settings, each with the index of its name column.
 const TABLES: &[(&str, usize)] = &[
     ("src/analysis/rule/native/names.tsv", 0),
-    ("src/input/camel/options.tsv", 1),
+    ("src/input/frameworks/camel/options.tsv", 1),
     ("src/input/frameworks/spring/keys.tsv", 0),
     ("src/kafka/broker.tsv", 0),
     ("src/kafka/family/librdkafka.tsv", 0),

@@ -6,7 +6,6 @@
 
 pub(crate) mod application;
 pub(crate) mod assembly;
-pub(crate) mod camel;
 pub mod client;
 #[cfg(feature = "tree-sitter")]
 pub(crate) mod code;

@@ -15,10 +15,10 @@ use crate::{
     base::{placeholder, source::Source},
     input::{
         assembly::{DeclaredService, Files},
-        camel,
         client::{ClientLayer, Host, LayerSetting, LayerValue, LayeredClient},
         document::{ClientKind, Gap},
         frameworks::{
+            camel,
             config_source::{
                 AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext,
                 ResourceLayout, Versions, build_clients, build_layers, is_yaml,

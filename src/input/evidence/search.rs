@@ -17,7 +17,7 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     input::{
-        camel::find_endpoint_uri,
+        frameworks::camel::find_endpoint_uri,
         layout::{FileType, is_module_file},
     },
 };

@@ -1,7 +1,7 @@
 """Runs random projects on a real framework and prints each with the result, one JSON object a line.
 
     record.py FRAMEWORK VERSION SEED COUNT
-    record.py camel        prints src/input/camel/options.tsv
+    record.py camel        prints src/input/frameworks/camel/options.tsv
 """
 
 import json

@@ -10,20 +10,22 @@ use super::{
     wiring::{Activation, BeanIndex, DefaultTransaction, Hooks, UnfilledAckParameters, Wiring},
 };
 use crate::{
-    input::application::{Application, Scenario},
-    input::camel::has_endpoint_with_delivery_option,
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
-    input::code::{
-        ir::{Expr, ExprKind},
-        jvm::{ALPAKKA, CHANGE_FACTORY, DERIVE_SETTINGS, FS2, SPRING},
-        keys::is_delivery_key,
-        module::Module,
-        site::{CodeClient, ConfigStep, OpenReason, Write, is_known},
-        source_file::SourceFile,
+    input::{
+        application::{Application, Scenario},
+        client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
+        code::{
+            ir::{Expr, ExprKind},
+            jvm::{ALPAKKA, CHANGE_FACTORY, DERIVE_SETTINGS, FS2, SPRING},
+            keys::is_delivery_key,
+            module::Module,
+            site::{CodeClient, ConfigStep, OpenReason, Write, is_known},
+            source_file::SourceFile,
+        },
+        document::ClientKind,
+        evidence::without_comments,
+        frameworks::camel::has_endpoint_with_delivery_option,
+        layout::split_words,
     },
-    input::document::ClientKind,
-    input::evidence::without_comments,
-    input::layout::split_words,
     kafka::{KeyId, Role},
 };
 
