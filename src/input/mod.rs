@@ -4,7 +4,6 @@
 //! The input is the bytes of a project's files. The output is a `ParsedFile` for each file, with its
 //! clients. Read `reader/mod.rs` first, which chooses the parser. `reader/assemblers.rs` lists the assemblers.
 
-pub(crate) mod application;
 pub(crate) mod assembly;
 pub mod client;
 #[cfg(feature = "tree-sitter")]

@@ -15,11 +15,13 @@ use crate::{
     base::source::{Span, slash_path},
     engine::{parallel, request::rendering::renders::Renders},
     input::{
-        application::{application_name, config_repository_of},
         assembly::Files,
         client::{Client, DeclaredClient, LayeredClient, Workload},
         document::{ClientIdentity, Gap},
-        frameworks::config_source::{is_application_file, is_yaml},
+        frameworks::{
+            application::{application_name, config_repository_of},
+            config_source::{is_application_file, is_yaml},
+        },
         layout::{MAIN_RESOURCES, artifact_name, module_of, stage_suffix},
         reader::{containers_running, is_source_code},
         syntax::{tree::Node, yaml},

@@ -16,11 +16,10 @@ use crate::{
     base::source::{Source, normalize_path},
     engine::{load::inventory::Inventory, rules::project_text::find_key_use},
     input::{
-        application::config_repository_of,
         assembly::Files,
         client::{ExactlyOnceSink, ParsedFile},
         evidence::lookups::KeyUse,
-        frameworks::config_source::is_application_file,
+        frameworks::{application::config_repository_of, config_source::is_application_file},
         layout::{STDIN, is_source_code},
         syntax::yaml::UsedAnchors,
     },

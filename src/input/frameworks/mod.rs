@@ -2,6 +2,7 @@
 //!
 //! `application` finds the applications of `spring`, `quarkus`, `micronaut` and `camel`, and `config_source` loads their files.
 
+pub(crate) mod application;
 pub(crate) mod camel;
 pub(crate) mod config_source;
 pub(crate) mod micronaut;

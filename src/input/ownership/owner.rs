@@ -11,9 +11,9 @@ use crate::{
         source::{Source, Span, file_name},
     },
     input::{
-        application::config_repository_of,
         assembly::Files,
         evidence::{Section, mentions, squash},
+        frameworks::application::config_repository_of,
         layout::{
             Dependencies, MAIN_SOURCES, SBT_BUILD, build_root, deployed_module, has_build_file,
             is_module_file,

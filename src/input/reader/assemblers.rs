@@ -21,7 +21,7 @@ pub(crate) const ASSEMBLERS: &[&dyn Assembler] = &[
     #[cfg(feature = "tree-sitter")]
     &crate::input::code::ApplicationsWithCode,
     #[cfg(not(feature = "tree-sitter"))]
-    &crate::input::application::Applications,
+    &crate::input::frameworks::application::Applications,
     &BareKeys,
     &Deployments,
     &Workers,

@@ -10,15 +10,17 @@ use crate::input::code::{has_placeholder_in_code, is_property_source};
 use crate::{
     base::source::file_name,
     input::{
-        application::{
-            Application, Applications, FileUse, Loading, config_repository_of, file_with_both_kinds_of_keys,
-            is_framework_key, is_only_for_clients, possible_client_keys,
-        },
         assembly::{Assembler, Assembly, Files},
         client::{Client, LayeredClient},
         document::{Gap, GapKind, Syntax},
         evidence::Weakening,
-        frameworks::config_source::{is_application_file, is_yaml},
+        frameworks::{
+            application::{
+                Application, Applications, FileUse, Loading, config_repository_of,
+                file_with_both_kinds_of_keys, is_framework_key, is_only_for_clients, possible_client_keys,
+            },
+            config_source::{is_application_file, is_yaml},
+        },
         layout::{MAIN_RESOURCES, is_properties},
     },
     kafka::{KeyId, key},

@@ -27,12 +27,12 @@ pub(crate) use crate::input::layout::{STDIN, can_configure_client, is_candidate,
 use crate::{
     base::source::Source,
     input::{
-        application::{bind_applications, bind_env_file, has_application_file_name},
         client::{ParsedFile, attach},
         deployments::{
             container::{Neighbours, NoNeighbours},
             files::{env_file, json_file, yaml_file},
         },
+        frameworks::application::{bind_applications, bind_env_file, has_application_file_name},
         syntax::{env, json, yaml},
     },
 };

@@ -4,9 +4,9 @@ use super::cursor::Cursor;
 use crate::{
     base::version::Version,
     input::{
-        application,
         document::Syntax,
         frameworks::{
+            application,
             config_source::relaxed_name,
             spring::{self, PropertyDescription},
         },

@@ -24,10 +24,9 @@ use self::{file_name::FileName, tally::Tally, verdict::InferredKind};
 use crate::{
     base::version::Family,
     input::{
-        application::is_framework_key,
         client::{Client, ParsedFile},
         document::ClientKind,
-        frameworks::config_source::is_application_file,
+        frameworks::{application::is_framework_key, config_source::is_application_file},
         layout::is_source_code,
     },
     kafka::Role,

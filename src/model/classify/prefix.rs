@@ -6,9 +6,9 @@ use super::{file_name::FileName, kind::Kind};
 use crate::{
     base::sort::group_by_key,
     input::{
-        application::is_framework_key,
         client::{Client, ClientEntry, split_own_name},
         evidence::mentions,
+        frameworks::application::is_framework_key,
     },
     kafka::{ClientType, DeliveryUse, KeyId, is_known_setting, key, prefix::PrefixKind},
 };

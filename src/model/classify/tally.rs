@@ -10,8 +10,8 @@ use super::{
 };
 use crate::{
     input::{
-        application::{FileUse, Loading},
         client::{Client, ClientEntry, Inference},
+        frameworks::application::{FileUse, Loading},
     },
     kafka::{ClientType, KeyId, key},
 };

@@ -26,11 +26,11 @@ use crate::{
     base::source::Span,
     engine::{parallel, request::file_request::FileRequest},
     input::{
-        application::{FileUse, Loading, is_framework_key},
         assembly::Files,
         client::{Client, ParsedFile},
         document::{Gap, GapKind},
         evidence::Evidence,
+        frameworks::application::{FileUse, Loading, is_framework_key},
         ownership::evidence_in,
     },
     model::classify::Kind,

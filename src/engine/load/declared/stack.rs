@@ -4,9 +4,9 @@ use std::{collections::HashMap, sync::Arc};
 
 use crate::{
     input::{
-        application::{is_framework_key, is_spring_property},
         client::{Client, ClientLayer, LayerOrigin, LayerSetting, LayeredClient, flatten_alone},
         document::{Document, Entry},
+        frameworks::application::{is_framework_key, is_spring_property},
     },
     kafka::{KeyId, Role},
     model::classify::read_for_role,

@@ -9,7 +9,6 @@ use super::{documents::CodeDocuments, layers::value_of};
 use crate::{
     base::source::{FileSpan, Source, Span},
     input::{
-        application::versions_for,
         client::{Caveat, Editable, LayerOrigin, LayerSetting, SettingLocation},
         code::{
             constants::{LibraryConstant, constant},
@@ -18,7 +17,10 @@ use crate::{
             site::{Constant, HOLE, KeyForm, Location, Write, WritePlace},
             source_file::SourceFile,
         },
-        frameworks::config_source::{Versions, audit::Audit},
+        frameworks::{
+            application::versions_for,
+            config_source::{Versions, audit::Audit},
+        },
     },
 };
 

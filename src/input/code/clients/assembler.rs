@@ -28,7 +28,6 @@ use crate::{
         source::{Source, file_name},
     },
     input::{
-        application::{Application, Scenario, unconfigured_clients},
         assembly::{Assembler, Assembly, Files},
         client::{
             ApplicationFacts, BranchVariation, ClientLayer, CodeFacts, CommitFacts, Inference, LayeredClient,
@@ -45,6 +44,7 @@ use crate::{
             job_directories,
             prefixes::{SinksByPrefix, report_shared_prefixes},
         },
+        frameworks::application::{Application, Scenario, unconfigured_clients},
         layout::{is_source_tree, source_root},
     },
 };

@@ -11,7 +11,6 @@ use super::{
 };
 use crate::{
     input::{
-        application::{Application, Scenario},
         client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
         code::{
             ir::{Expr, ExprKind},
@@ -23,7 +22,10 @@ use crate::{
         },
         document::ClientKind,
         evidence::without_comments,
-        frameworks::camel::has_endpoint_with_delivery_option,
+        frameworks::{
+            application::{Application, Scenario},
+            camel::has_endpoint_with_delivery_option,
+        },
         layout::split_words,
     },
     kafka::{KeyId, Role},

@@ -11,11 +11,11 @@ use super::{
 use crate::{
     base::placeholder,
     input::{
-        application::{Application, ModuleEnvironment},
         assembly::Files,
         client::{ApplicationFacts, ClientLayer, LayerValue, LayeredClient},
         code::{build::ModuleListing, keys::is_delivery_key, module::Module},
         deployments::container::is_address_name,
+        frameworks::application::{Application, ModuleEnvironment},
     },
 };
 

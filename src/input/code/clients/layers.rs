@@ -13,7 +13,6 @@ use crate::{
         version::{Version, VersionSet, releases},
     },
     input::{
-        application::Scenario,
         client::{
             ClientLayer, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, SettingLocation,
             UnreadSource,
@@ -22,7 +21,7 @@ use crate::{
             jvm::{FLINK, KAFKA},
             site::{CodeClient, ConfigStep, Constant, HOLE, KeyForm, OpenReason, RANDOM, RuntimeType, Write},
         },
-        frameworks::spring::TRANSACTION_PREFIX,
+        frameworks::{application::Scenario, spring::TRANSACTION_PREFIX},
         syntax::properties,
     },
     kafka::{Role, is_secret_key},

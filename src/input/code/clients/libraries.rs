@@ -4,7 +4,6 @@ use super::connectors;
 use crate::{
     base::{source::Source, version::Family},
     input::{
-        application::versions_for,
         client::{ClientLayer, FrameworkCommits, Host, LayerSetting, LayerValue, LayeredClient},
         code::{
             jvm::{KAFKA, REACTOR, SPRING, UNKNOWN_LIBRARY},
@@ -14,7 +13,7 @@ use crate::{
             target::{ClientTarget, ImpliedSettings},
         },
         document::{ClientKind, Gap},
-        frameworks::spring::releases_without_auto_commit,
+        frameworks::{application::versions_for, spring::releases_without_auto_commit},
     },
     kafka::Role,
 };

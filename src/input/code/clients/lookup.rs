@@ -5,14 +5,16 @@ use std::{path::Path, sync::Arc};
 use crate::{
     base::{placeholder, source::FileSpan},
     input::{
-        application::{Application, ModuleEnvironment, Scenario},
         assembly::Files,
         client::LayerValue,
         code::{
             eval::Interpolated,
             site::{HOLE, Location, RANDOM},
         },
-        frameworks::config_source::known_text,
+        frameworks::{
+            application::{Application, ModuleEnvironment, Scenario},
+            config_source::known_text,
+        },
     },
 };
 

@@ -5,15 +5,17 @@ use std::{cell::RefCell, collections::BTreeMap, path::Path, sync::Arc};
 use super::lookup::{Query, ValueLookup};
 use crate::{
     base::source::Source,
-    input::application::{Application, ModuleEnvironment, Scenario},
-    input::assembly::Files,
-    input::client::LayeredClient,
-    input::code::{
-        eval::evaluate,
-        module::Module,
-        site::{CodeClient, Evaluation},
-        source_file::{SourceFile, parse_all},
-        view::ModuleView,
+    input::{
+        assembly::Files,
+        client::LayeredClient,
+        code::{
+            eval::evaluate,
+            module::Module,
+            site::{CodeClient, Evaluation},
+            source_file::{SourceFile, parse_all},
+            view::ModuleView,
+        },
+        frameworks::application::{Application, ModuleEnvironment, Scenario},
     },
 };
 

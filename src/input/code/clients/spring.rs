@@ -16,12 +16,15 @@ use crate::{
         source::{file_name, normalize_path},
     },
     input::{
-        application::{Application, Applications, file_with_both_kinds_of_keys},
         assembly::{Assembler, Assembly, Files},
         client::{LayerSetting, LayeredClient},
         code::{languages::front_end, module::Module},
         document::{ClientKind, Gap, GapKind},
-        frameworks::{config_source::is_application_file, spring::RequestedClients},
+        frameworks::{
+            application::{Application, Applications, file_with_both_kinds_of_keys},
+            config_source::is_application_file,
+            spring::RequestedClients,
+        },
         layout::MAIN_RESOURCES,
     },
     kafka::Role,

@@ -23,7 +23,6 @@ use crate::{
         source::Source,
     },
     input::{
-        application::{self, bind_applications},
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient, ParsedFile},
         deployments::{
@@ -31,6 +30,7 @@ use crate::{
             files::env_file,
         },
         document::ClientKind,
+        frameworks::application::{self, bind_applications},
         layout::{FileType, is_candidate},
         overlays::is_patch,
         syntax::{env, hocon, variables::EnvVar, yaml},

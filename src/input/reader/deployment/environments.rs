@@ -16,7 +16,6 @@ use crate::input::code;
 use crate::{
     base::source::FileSpan,
     input::{
-        application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
         assembly::{Assembly, Files},
         client::{LayerSetting, LayeredClient},
         deployments::{
@@ -24,7 +23,10 @@ use crate::{
             files::yaml_file,
         },
         document::{ContainerId, Gap, GapKind},
-        frameworks::config_source::EXTENSIONS,
+        frameworks::{
+            application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
+            config_source::EXTENSIONS,
+        },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
     },
 };

@@ -10,10 +10,9 @@ use super::{
     project_tree::ProjectTree,
 };
 use crate::input::{
-    application::written_names,
     assembly::Files,
     deployments::container::ModuleQuery,
-    frameworks::config_source::relaxed_name,
+    frameworks::{application::written_names, config_source::relaxed_name},
     layout::{MAIN_RESOURCES, artifact_name, is_runnable},
 };
 

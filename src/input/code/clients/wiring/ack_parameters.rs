@@ -12,7 +12,6 @@ use crate::{
         source::{FileSpan, Span},
     },
     input::{
-        application::{Application, Scenario},
         assembly::WrittenDefault,
         client::{LayeredClient, Problem},
         code::{
@@ -22,7 +21,11 @@ use crate::{
             site::Location,
             source_file::SourceFile,
         },
-        frameworks::{config_source::relaxed_name, spring::ACK_MODE},
+        frameworks::{
+            application::{Application, Scenario},
+            config_source::relaxed_name,
+            spring::ACK_MODE,
+        },
     },
 };
 

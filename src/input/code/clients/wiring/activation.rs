@@ -4,7 +4,6 @@ use super::regions::{encloses, method_location, whole_file};
 use crate::{
     base::{sort::sorted_unique, stage::means_production},
     input::{
-        application::{Application, Scenario},
         client::LayeredClient,
         code::{
             clients::{
@@ -19,6 +18,7 @@ use crate::{
             source_file::SourceFile,
         },
         frameworks::{
+            application::{Application, Scenario},
             config_source::Environment,
             spring::{BeanCondition, stage_profiles},
         },

@@ -13,7 +13,6 @@ use super::{
 use crate::{
     base::source::{FileSpan, Span},
     input::{
-        application::Application,
         client::{Caveat, ClientLayer, LayerSetting, LayeredClient},
         code::{
             clients::{
@@ -25,6 +24,7 @@ use crate::{
         },
         document::ClientKind::{self, Clients, Consumer, Producer, Streams},
         frameworks::{
+            application::Application,
             config_source::{audit, is_for_other_role},
             spring::template_caveats,
         },

@@ -11,14 +11,16 @@ use super::{
 use crate::{
     base::{rule_id, source::FileSpan, version::releases},
     input::{
-        application::Application,
         client::{LayeredClient, Problem},
         code::{
             clients::annotations::jvm_files_mentioning,
             ir::{Annotation, ClassDef, Expr, ExprKind, Function, Passing, simple_name},
             module::Module,
         },
-        frameworks::spring::{TRANSACTION_PREFIX, is_transaction_prefix},
+        frameworks::{
+            application::Application,
+            spring::{TRANSACTION_PREFIX, is_transaction_prefix},
+        },
         layout::Dependency,
     },
 };

@@ -8,16 +8,20 @@ use std::{
 
 use super::bean_index::BeanIndex;
 use crate::{
-    base::sort::sorted_unique,
-    base::source::Source,
-    input::application::Application,
-    input::code::ir::Modifiers,
-    input::code::{
-        build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, site::Location,
-        source_file::SourceFile,
+    base::{sort::sorted_unique, source::Source},
+    input::{
+        code::{
+            build::ModuleListing,
+            ir::{Modifiers, simple_name},
+            keys::is_delivery_key,
+            module::Module,
+            site::Location,
+            source_file::SourceFile,
+        },
+        evidence::{without_comments, words},
+        frameworks::application::Application,
+        layout::{Dependencies, Dependency, runtime_modules, source_root},
     },
-    input::evidence::{without_comments, words},
-    input::layout::{Dependencies, Dependency, runtime_modules, source_root},
     kafka::Role,
 };
 

@@ -13,13 +13,15 @@ use super::contents;
 use crate::{
     base::{source::file_name, stage::is_stage},
     input::{
-        application::{
-            detect,
-            mixed_files::{FileUse, Loading},
-        },
         assembly::Files,
-        frameworks::config_source::{
-            ConfigFile, ConfigRepository, file_stem, is_application_file, profile_of, split_list,
+        frameworks::{
+            application::{
+                detect,
+                mixed_files::{FileUse, Loading},
+            },
+            config_source::{
+                ConfigFile, ConfigRepository, file_stem, is_application_file, profile_of, split_list,
+            },
         },
     },
 };

@@ -10,9 +10,11 @@ use super::{contents, names};
 use crate::{
     base::source::file_name,
     input::{
-        application::mixed_files::has_only_bare_address,
         assembly::Files,
-        frameworks::config_source::{ConfigRepository, SearchLocation, is_application_file},
+        frameworks::{
+            application::mixed_files::has_only_bare_address,
+            config_source::{ConfigRepository, SearchLocation, is_application_file},
+        },
         layout::{MAIN_SOURCES, is_hidden, subdirectories},
     },
     kafka::DeliveryUse,

@@ -8,14 +8,16 @@ use std::{
 use crate::{
     base::{source::file_name, vfs::FileKind},
     input::{
-        application::{
-            detect,
-            mixed_files::{FileUse, Loading},
-        },
         assembly::Files,
         client::Host,
-        frameworks::config_source::{
-            ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_bootstrap_file, is_yaml,
+        frameworks::{
+            application::{
+                detect,
+                mixed_files::{FileUse, Loading},
+            },
+            config_source::{
+                ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_bootstrap_file, is_yaml,
+            },
         },
     },
     kafka::KeyId,

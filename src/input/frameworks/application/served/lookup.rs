@@ -66,7 +66,7 @@ fn is_spring_file_or_variant(path: &Path, files: &Files) -> bool {
 }
 
 /// Returns the roots of the applications that get a file from a config server. `loads` confirms a root.
-pub(in crate::input::application) fn served_roots(
+pub(in crate::input::frameworks::application) fn served_roots(
     path: &Path,
     files: &Files,
     loads: &dyn Fn(&Path) -> bool,
@@ -103,7 +103,10 @@ fn applications_that_may_get<'a>(
 }
 
 /// Adds the config repository of an application to its layout, if it has one.
-pub(in crate::input::application) fn attach_repository(layout: &mut ResourceLayout, files: &Files) {
+pub(in crate::input::frameworks::application) fn attach_repository(
+    layout: &mut ResourceLayout,
+    files: &Files,
+) {
     let Some(path) = &layout.single_file else {
         layout.repository = servers::repository_for_client(&layout.resources, files);
         return;

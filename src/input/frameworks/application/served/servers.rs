@@ -12,9 +12,9 @@ use crate::{
         source::{file_name, normalize_path},
     },
     input::{
-        application::paths::application_files,
         assembly::{ConfigServer, Files},
         frameworks::{
+            application::paths::application_files,
             config_source::{
                 AppFramework, ConfigRepository, Environment, LaunchContext, PropertyDefinition,
                 ResourceLayout, ServerOverride, Versions, file_stem, is_bootstrap_file, relaxed_name,
@@ -294,7 +294,7 @@ pub(super) fn named_repositories(directory: &Path, files: &Files) -> Vec<Arc<Con
 }
 
 /// Returns the repository from which the module with these resources gets its configuration.
-pub(in crate::input::application) fn repository_for_client(
+pub(in crate::input::frameworks::application) fn repository_for_client(
     resources: &Path,
     files: &Files,
 ) -> Option<Arc<ConfigRepository>> {
