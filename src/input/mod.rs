@@ -14,7 +14,6 @@ pub(crate) mod evidence;
 pub(crate) mod flink;
 pub(crate) mod frameworks;
 pub(crate) mod layout;
-pub(crate) mod librdkafka;
 pub(crate) mod overlays;
 pub(crate) mod ownership;
 pub mod reader;

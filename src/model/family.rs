@@ -7,7 +7,7 @@ use crate::{
     input::{
         client::{Client, ClientEntry, ClientLibrary, LayeredClient, ParsedFile, attach, flatten_alone},
         document::Syntax,
-        librdkafka::{Section, dotnet, kcat, plain},
+        frameworks::librdkafka::{Section, dotnet, kcat, plain},
         syntax::properties::has_sections,
     },
     kafka::{KeyId, Role},

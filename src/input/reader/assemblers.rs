@@ -25,7 +25,7 @@ pub(crate) const ASSEMBLERS: &[&dyn Assembler] = &[
     &BareKeys,
     &Deployments,
     &Workers,
-    &crate::input::librdkafka::DotnetEnvironments,
+    &crate::input::frameworks::librdkafka::DotnetEnvironments,
     &crate::input::flink::SqlScripts,
     &crate::input::overlays::Overlays,
 ];
