@@ -11,7 +11,6 @@ pub(crate) mod code;
 pub(crate) mod deployments;
 pub mod document;
 pub(crate) mod evidence;
-pub(crate) mod flink;
 pub(crate) mod frameworks;
 pub(crate) mod layout;
 pub(crate) mod overlays;

@@ -13,7 +13,7 @@ use crate::{
         assembly::Files,
         client::{Client, DeclaredClient, ParsedFile},
         document::ClientKind,
-        flink::connector::runs_on_connector_of_cluster,
+        frameworks::flink::connector::runs_on_connector_of_cluster,
     },
     kafka::Role,
     model::classify::{Classification, is_framework_file},

@@ -8,7 +8,7 @@ use crate::{
     base::version::Version,
     input::{
         document::{Because, FrameworkDefault},
-        flink::connector::is_connector_key,
+        frameworks::flink::connector::is_connector_key,
     },
     kafka::Role,
 };

@@ -5,6 +5,7 @@
 pub(crate) mod application;
 pub(crate) mod camel;
 pub(crate) mod config_source;
+pub(crate) mod flink;
 pub(crate) mod librdkafka;
 pub(crate) mod micronaut;
 pub(crate) mod quarkus;

@@ -26,7 +26,7 @@ pub(crate) const ASSEMBLERS: &[&dyn Assembler] = &[
     &Deployments,
     &Workers,
     &crate::input::frameworks::librdkafka::DotnetEnvironments,
-    &crate::input::flink::SqlScripts,
+    &crate::input::frameworks::flink::SqlScripts,
     &crate::input::overlays::Overlays,
 ];
 

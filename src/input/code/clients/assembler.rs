@@ -40,11 +40,13 @@ use crate::{
             site::CodeClient,
         },
         document::{Gap, GapKind},
-        flink::{
-            job_directories,
-            prefixes::{SinksByPrefix, report_shared_prefixes},
+        frameworks::{
+            application::{Application, Scenario, unconfigured_clients},
+            flink::{
+                job_directories,
+                prefixes::{SinksByPrefix, report_shared_prefixes},
+            },
         },
-        frameworks::application::{Application, Scenario, unconfigured_clients},
         layout::{is_source_tree, source_root},
     },
 };

@@ -2,12 +2,14 @@
 
 use crate::{
     base::source::Source,
-    input::code::{
-        ir::{Expr, ExprKind, Name},
-        module::Module,
-        source_file::SourceFile,
+    input::{
+        code::{
+            ir::{Expr, ExprKind, Name},
+            module::Module,
+            source_file::SourceFile,
+        },
+        frameworks::flink::deployment_without_checkpoints,
     },
-    input::flink::deployment_without_checkpoints,
 };
 
 const CREATE: &str = "getExecutionEnvironment";

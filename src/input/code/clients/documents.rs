@@ -5,16 +5,18 @@ use std::{collections::BTreeMap, ops::Range, sync::OnceLock};
 
 use crate::{
     base::source::{Source, Span},
-    input::code::{
-        languages::front_end,
-        literals::Literals,
-        module::Module,
-        site::{CodeClient, ConfigStep, HOLE, KeyForm, RANDOM, Write},
+    input::{
+        code::{
+            languages::front_end,
+            literals::Literals,
+            module::Module,
+            site::{CodeClient, ConfigStep, HOLE, KeyForm, RANDOM, Write},
+        },
+        document::{
+            Change, Comment, Document, Draft, Entry, Grammar, JoinedLines, ParsedEntry, Syntax, UNKNOWN,
+        },
+        frameworks::flink::sink::{SET_GUARANTEE, SET_PREFIX},
     },
-    input::document::{
-        Change, Comment, Document, Draft, Entry, Grammar, JoinedLines, ParsedEntry, Syntax, UNKNOWN,
-    },
-    input::flink::sink::{SET_GUARANTEE, SET_PREFIX},
     kafka::{ClientType, KeyId, Type},
 };
 

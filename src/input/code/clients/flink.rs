@@ -24,7 +24,7 @@ use crate::{
             target::Configuration,
         },
         document::Gap,
-        flink::{
+        frameworks::flink::{
             cluster_options,
             connector::{
                 COMMIT_ON_CHECKPOINTS, RestartDefaults, add_defaults, requires_transactional_id_prefix,
