@@ -17,4 +17,3 @@ pub(crate) mod overlays;
 pub(crate) mod ownership;
 pub mod reader;
 pub(crate) mod syntax;
-pub(crate) mod vendored;

@@ -13,7 +13,7 @@ use crate::{
     input::{
         assembly::Files,
         document::{Gap, GapKind, Limit},
-        vendored::kafka_python_version_file,
+        layout::vendored::kafka_python_version_file,
     },
     kafka::Role,
 };

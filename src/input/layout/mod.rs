@@ -37,6 +37,7 @@ mod skipped;
 mod source_set;
 mod statements;
 mod test_paths;
+pub(crate) mod vendored;
 mod walk;
 
 pub(crate) use artifact::{artifact_name, go_module_path};

@@ -16,10 +16,12 @@ use crate::{
             Assignment, AssignmentSearch, Evidence, SETTERS, SearchScope, is_documentation, is_searched,
             is_worth_searching, search, squash,
         },
-        layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
+        layout::{
+            Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words,
+            vendored::kafka_python_version_file,
+        },
         overlays::{find_overrides, touched_names},
         reader::is_read_as_code,
-        vendored::kafka_python_version_file,
     },
 };
 

@@ -9,12 +9,16 @@ use std::path::Path;
 use self::manifests::Dependency;
 pub(super) use self::manifests::manifest_patterns;
 use crate::{
-    base::source::{decode, normalize_path, slash_path},
-    base::version::VersionSet,
-    input::assembly::Files,
-    input::client::{ClientLibrary, ReleaseSource},
-    input::document::DeclaredReleases,
-    input::vendored::kafka_python_version_file,
+    base::{
+        source::{decode, normalize_path, slash_path},
+        version::VersionSet,
+    },
+    input::{
+        assembly::Files,
+        client::{ClientLibrary, ReleaseSource},
+        document::DeclaredReleases,
+        layout::vendored::kafka_python_version_file,
+    },
 };
 
 /// The dependencies declared in one directory, ordered by [`Priority`].
