@@ -14,8 +14,8 @@ use crate::{
     engine::request::files,
     input::{
         document::Syntax,
-        evidence::{SearchScope, search},
         reader,
+        search::{SearchScope, search},
     },
     model::classify::{Kind, classify},
     workspace::{build_files::is_build_file, project::FILE_NAME},

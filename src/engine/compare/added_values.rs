@@ -31,8 +31,8 @@ use crate::{
     },
     engine::load::coverage::{WeakValue, changes_spring_client, weak_evidence},
     input::{
-        evidence::{Evidence, guarantee_key, words},
         layout::is_source_code,
+        search::{Evidence, guarantee_key, words},
     },
 };
 

@@ -11,9 +11,9 @@ use crate::{
     engine::request::{file_request::FileRequest, files::Input, lookup::Lookup},
     input::{
         assembly::ProjectInfo as _,
-        evidence::{is_documentation, is_searched},
         layout::{is_module_file, is_source_code, split_words},
         reader,
+        search::{is_documentation, is_searched},
     },
 };
 

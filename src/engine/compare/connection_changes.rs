@@ -18,7 +18,7 @@ use crate::{
     },
     base::{source::FileSpan, stage::are_before_production},
     engine::pass::run::{Pass, Run},
-    input::{client::EvidenceLevel, evidence::any_setting::WrittenSetting},
+    input::{client::EvidenceLevel, search::any_setting::WrittenSetting},
     kafka::redacted,
 };
 

@@ -10,7 +10,7 @@ use crate::{
     },
     base::{rule_id, source::Source},
     engine::pass::run::Pass,
-    input::evidence::mentions,
+    input::search::mentions,
 };
 
 /// Returns a notice for each file from which such a client got its login. `pairs` has the old and the current rows.

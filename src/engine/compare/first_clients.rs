@@ -14,13 +14,13 @@ use crate::{
     },
     engine::load::coverage::WeakValue,
     input::{
-        evidence::{
+        layout::{is_module_file, is_source_code},
+        overlays::{MANIFEST, OWN_VALUES},
+        search::{
             connections::{Connections, Container},
             is_searched,
             value_readers::{ValueReaders, calls_module, terraform_files},
         },
-        layout::{is_module_file, is_source_code},
-        overlays::{MANIFEST, OWN_VALUES},
     },
 };
 

@@ -16,7 +16,7 @@ use crate::{
         rule_id,
         source::{FileSpan, Source, Span},
     },
-    input::{document::Document, evidence::squash},
+    input::{document::Document, search::squash},
     kafka::{DeliveryGuarantee, DeliveryUse, KeyId, delivery_name_endings},
 };
 

@@ -36,8 +36,8 @@ use crate::{
     },
     input::{
         document::ClientIdentity,
-        evidence::{guarantee_key, squash},
         layout::is_source_code,
+        search::{guarantee_key, squash},
     },
     kafka::KeyId,
 };

@@ -9,9 +9,9 @@ use crate::{
     engine::{load::file_cache::file_cache, request::file_request::FileRequest},
     input::{
         assembly::Files,
-        evidence::{Outline, access::prints_message, squash, without_comments},
         layout::is_source_code,
         ownership::{OwnedLine, service_of},
+        search::{Outline, access::prints_message, squash, without_comments},
     },
 };
 

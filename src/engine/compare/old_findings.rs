@@ -17,7 +17,7 @@ use crate::{
     engine::{pass::run::Pass, window::WindowFits},
     input::{
         document::{ClientIdentity, describe_environments},
-        evidence::{Weakening, guarantee_key, words},
+        search::{Weakening, guarantee_key, words},
     },
 };
 

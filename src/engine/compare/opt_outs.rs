@@ -9,7 +9,7 @@ use crate::{
         rows::ListedClient,
         rule::{definition::GivesUp, rule},
     },
-    input::{document::ClientIdentity, evidence::guarantee_key},
+    input::{document::ClientIdentity, search::guarantee_key},
     kafka::{DeliveryGuarantee, KeyId},
 };
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{changed_files::ChangedFile, weaker_lines::WeakerLine};
-use crate::input::evidence::replicas::{MINIMUM, Owner, ReplicaSettings, TOPIC_REPLICAS};
+use crate::input::search::replicas::{MINIMUM, Owner, ReplicaSettings, TOPIC_REPLICAS};
 
 pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
     let files = files.iter().filter(|file| file.old.iter().chain(&file.now).any(ReplicaSettings::may_be_in));

@@ -12,7 +12,7 @@ use crate::{
     analysis::report::UncomparedFile,
     base::{sort::sorted_unique, source::Source},
     engine::{pass::run::Pass, request::file_request::FileRequest},
-    input::evidence::any_setting::{WrittenSetting, written_settings},
+    input::search::any_setting::{WrittenSetting, written_settings},
     model::resolve::take_known_matches,
 };
 

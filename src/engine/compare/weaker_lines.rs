@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use super::{changed_files::ChangedFile, line_users::LineUsers};
 use crate::{
     base::source::{FileSpan, Source, Span},
-    input::evidence::{
+    input::search::{
         Evidence, SearchScope, Subject, has_client_prefix, mentions, search, strong_value, written_keys,
     },
     kafka::DeliveryGuarantee,

@@ -16,8 +16,8 @@ use crate::{
         assembly::{AssembledFile, Assembly, Files, WorkerLink, merge},
         client::{LayerSetting, LayeredClient},
         deployments::declared::DeclaredBlock,
-        evidence::only_configures_tests,
         reader::ASSEMBLERS,
+        search::only_configures_tests,
     },
 };
 

@@ -7,11 +7,11 @@ use crate::input::{
     assembly::Files,
     client::Client,
     document::ClientIdentity,
-    evidence::Evidence,
     layout::{MAIN_RESOURCES, deployed_module},
     overlays::charts_around,
     ownership::{OwnedLine, evidence_in},
     reader::modules_named_in_text_or_path,
+    search::Evidence,
 };
 
 /// The services whose requirements apply to an unlinked override.

@@ -14,8 +14,8 @@ use crate::{
     input::{
         client::{Client, ClientEntry, ParsedFile},
         document::{Limit, unparsed_document},
-        evidence::{has_client_settings, is_worth_searching},
         reader,
+        search::{has_client_settings, is_worth_searching},
     },
     kafka::KeyId,
     model::classify::{Kind, classify},

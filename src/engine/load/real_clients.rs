@@ -4,8 +4,8 @@ use super::loaded::{LoadedFile, layered_clients};
 use crate::{
     analysis::finding::ClientId,
     input::{
-        assembly::Files, client::LayeredClient, evidence::guarantee_key, layout::MAIN_RESOURCES,
-        ownership::service_of,
+        assembly::Files, client::LayeredClient, layout::MAIN_RESOURCES, ownership::service_of,
+        search::guarantee_key,
     },
 };
 

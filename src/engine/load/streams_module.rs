@@ -5,9 +5,9 @@ use crate::{
     input::{
         assembly::Files,
         client::Client,
-        evidence::has_outside_comments,
         layout::{STDIN, is_source_code},
         ownership::search_module,
+        search::has_outside_comments,
     },
 };
 

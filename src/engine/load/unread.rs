@@ -12,8 +12,8 @@ use crate::{
         assembly::Files,
         client::{Client, LayerSetting, LayeredClient, SettingLocation},
         document::{ClientIdentity, Gap, GapKind},
-        evidence::Weakening,
         ownership::service_of,
+        search::Weakening,
     },
     kafka::Role,
 };

@@ -18,9 +18,9 @@ use crate::{
     input::{
         assembly::Files,
         client::{ExactlyOnceSink, ParsedFile},
-        evidence::lookups::KeyUse,
         frameworks::{application::config_repository_of, config_source::is_application_file},
         layout::{STDIN, is_source_code},
+        search::lookups::KeyUse,
         syntax::yaml::UsedAnchors,
     },
     kafka::key,

@@ -13,7 +13,7 @@ use crate::{
     engine::load::loaded::LoadedFile,
     input::{
         client::{Client, ClientEntry, split_own_name},
-        evidence::{guarantee_key, strong_value},
+        search::{guarantee_key, strong_value},
     },
     kafka::KeyId,
 };

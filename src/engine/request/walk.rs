@@ -17,9 +17,9 @@ use crate::{
     },
     engine::{error::describe_io_error, parallel},
     input::{
-        evidence::{is_searched, may_have_evidence},
         layout::{SkipReason, is_copy, skip_reason},
         reader::is_candidate,
+        search::{is_searched, may_have_evidence},
     },
 };
 

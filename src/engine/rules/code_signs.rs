@@ -5,9 +5,9 @@ use crate::{
     input::{
         assembly::Files,
         client::{Client, Host},
-        evidence::has_outside_comments,
         layout::{is_source_code, module_of},
         ownership::search_module,
+        search::has_outside_comments,
     },
 };
 

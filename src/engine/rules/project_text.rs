@@ -12,12 +12,12 @@ use crate::{
     input::{
         assembly::Files,
         client::{Client, LayeredClient},
-        evidence::{
+        layout::{STDIN, is_source_code, module_of, modules_sharing_settings},
+        ownership::search_module,
+        search::{
             access::KeyConstant,
             lookups::{FileUses, KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, supplies_login},
         },
-        layout::{STDIN, is_source_code, module_of, modules_sharing_settings},
-        ownership::search_module,
     },
 };
 

@@ -19,8 +19,8 @@ use crate::{
             LayeredClient, Override, ParsedFile, UnreadSource, attach, split_own_name,
         },
         document::Syntax,
-        evidence::Weakening,
         reader,
+        search::Weakening,
     },
 };
 

@@ -7,7 +7,7 @@ use crate::{
     analysis::rows::ListedClient,
     base::version::Version,
     engine::{request::task::Task, rules::deployed::DeployedClient},
-    input::{client::Client, evidence::has_outside_comments},
+    input::{client::Client, search::has_outside_comments},
     kafka::{DeliveryGuarantee, Role, Value, key},
 };
 

@@ -26,8 +26,8 @@ use crate::{
     input::{
         assembly::Files,
         document::{Gap, GapKind, Limit},
-        evidence::is_worth_searching,
         layout::is_test_code,
+        search::is_worth_searching,
     },
 };
 

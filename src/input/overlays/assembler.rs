@@ -23,8 +23,8 @@ use crate::{
         client::{Caveat, ClientLayer, Inference, LayerSetting, LayeredClient, UnreadSource},
         deployments::{container::NoNeighbours, files::yaml_file::read_deployment},
         document::{ClientKind, Gap, GapKind},
-        evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
         frameworks::config_source::is_yaml,
+        search::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
     },
     kafka::{KeyId, delivery_name_endings},
 };

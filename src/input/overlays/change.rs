@@ -8,7 +8,7 @@ use crate::{
         sort::sorted_unique,
         source::{FileSpan, Source, Span},
     },
-    input::evidence::{guarantee_key, mentions},
+    input::search::{guarantee_key, mentions},
 };
 
 /// Something that is applied over other files during rendering.

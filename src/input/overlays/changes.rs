@@ -23,7 +23,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        evidence::{has_client_settings, mentions},
+        search::{has_client_settings, mentions},
     },
 };
 

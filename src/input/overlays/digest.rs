@@ -3,7 +3,7 @@
 use sha2::{Digest, Sha256};
 
 use super::strict_yaml::Tree;
-use crate::input::evidence::{guarantee_key, tuning_key, words};
+use crate::input::search::{guarantee_key, tuning_key, words};
 
 /// Returns one line for each line of each scalar, prefixed with the keys and names above it.
 pub(super) fn flatten(tree: &Tree, prefix: &str) -> Vec<String> {

@@ -6,7 +6,7 @@ use super::{
     chart::{charts_around, sources_below},
     templates::{has_only_unrelated_kinds, inserts_client_settings},
 };
-use crate::input::{assembly::Files, evidence::has_client_settings, frameworks::config_source::is_yaml};
+use crate::input::{assembly::Files, frameworks::config_source::is_yaml, search::has_client_settings};
 
 /// The numbers of clients and containers in the output of a template.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]

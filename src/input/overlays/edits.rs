@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use super::{kustomization::is_listed, strict_yaml::Tree};
-use crate::input::evidence::words;
+use crate::input::search::words;
 
 /// The fields of a resource that give no setting to a client.
 const UNRELATED_FIELDS: &str = "affinity apiVersion kind livenessProbe metadata nodeSelector ports readinessProbe \

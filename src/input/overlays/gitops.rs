@@ -13,11 +13,11 @@ use crate::{
     },
     input::{
         assembly::Files,
-        evidence::{
+        frameworks::config_source::is_yaml,
+        search::{
             Evidence, Line, Outline, Subject, guarantee_key, has_client_settings, mentions, without_comments,
             words,
         },
-        frameworks::config_source::is_yaml,
     },
 };
 

@@ -12,7 +12,7 @@ use crate::{
     input::{
         assembly::Files,
         deployments::container::is_jmx_exporter_config,
-        evidence::{has_client_settings, mentions, words},
+        search::{has_client_settings, mentions, words},
     },
 };
 

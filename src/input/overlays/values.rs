@@ -24,9 +24,9 @@ use crate::{
     },
     input::{
         assembly::Files,
-        evidence::{guarantee_key, has_client_settings, mentions, tuning_key, words},
         frameworks::config_source::is_application_file,
         layout::directories,
+        search::{guarantee_key, has_client_settings, mentions, tuning_key, words},
         syntax::yaml::TemplateAction,
     },
 };

@@ -10,7 +10,7 @@ use super::{kustomization::is_listed, strict_yaml};
 use crate::{
     input::{
         document::UNKNOWN,
-        evidence::{guarantee_key, has_client_settings, mentions, words},
+        search::{guarantee_key, has_client_settings, mentions, words},
         syntax::yaml::TemplateAction,
     },
     kafka::is_secret_key,

@@ -10,10 +10,10 @@ use crate::{
     base::placeholder,
     input::{
         assembly::{Files, WrittenDefault},
-        evidence::{Assignment, literal},
         frameworks::config_source::is_application_file,
         layout::deployed_module,
         reader::linked_variables,
+        search::{Assignment, literal},
     },
 };
 

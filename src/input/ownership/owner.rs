@@ -12,13 +12,13 @@ use crate::{
     },
     input::{
         assembly::Files,
-        evidence::{Section, mentions, squash},
         frameworks::application::config_repository_of,
         layout::{
             Dependencies, MAIN_SOURCES, SBT_BUILD, build_root, deployed_module, has_build_file,
             is_module_file,
         },
         reader::{linked_variables, modules_named_in_text, modules_named_in_text_or_path},
+        search::{Section, mentions, squash},
     },
 };
 

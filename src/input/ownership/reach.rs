@@ -10,8 +10,8 @@ use crate::{
     base::source::{Source, Span},
     input::{
         assembly::Files,
-        evidence::{Evidence, Section, Subject},
         layout::is_source_code,
+        search::{Evidence, Section, Subject},
     },
     kafka::key,
 };

@@ -1,4 +1,4 @@
-//! Runs the one search of `input::evidence` on the files of a project.
+//! Runs the one search of `input::search` on the files of a project.
 
 use std::{
     path::{Path, PathBuf},
@@ -12,16 +12,16 @@ use crate::{
     },
     input::{
         assembly::{Files, IndexedTexts, unchanged},
-        evidence::{
-            Assignment, AssignmentSearch, Evidence, SETTERS, SearchScope, is_documentation, is_searched,
-            is_worth_searching, search, squash,
-        },
         layout::{
             Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words,
             vendored::kafka_python_version_file,
         },
         overlays::{find_overrides, touched_names},
         reader::is_read_as_code,
+        search::{
+            Assignment, AssignmentSearch, Evidence, SETTERS, SearchScope, is_documentation, is_searched,
+            is_worth_searching, search, squash,
+        },
     },
 };
 

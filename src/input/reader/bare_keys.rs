@@ -13,7 +13,6 @@ use crate::{
         assembly::{Assembler, Assembly, Files},
         client::{Client, LayeredClient},
         document::{Gap, GapKind, Syntax},
-        evidence::Weakening,
         frameworks::{
             application::{
                 Application, Applications, FileUse, Loading, config_repository_of,
@@ -22,6 +21,7 @@ use crate::{
             config_source::{is_application_file, is_yaml},
         },
         layout::{MAIN_RESOURCES, is_properties},
+        search::Weakening,
     },
     kafka::{KeyId, key},
 };

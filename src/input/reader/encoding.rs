@@ -9,7 +9,7 @@ use crate::{
         document::{
             Document, Draft, Gap, GapKind, Grammar, Syntax, SyntaxKind, SyntaxProblem, unparsed_document,
         },
-        evidence::has_client_settings,
+        search::has_client_settings,
         syntax::properties,
     },
 };

@@ -7,8 +7,8 @@ use crate::{
     base::sort::group_by_key,
     input::{
         client::{Client, ClientEntry, split_own_name},
-        evidence::mentions,
         frameworks::application::is_framework_key,
+        search::mentions,
     },
     kafka::{ClientType, DeliveryUse, KeyId, is_known_setting, key, prefix::PrefixKind},
 };

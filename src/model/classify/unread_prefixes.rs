@@ -9,7 +9,7 @@ use crate::{
     input::{
         client::{Client, ClientEntry},
         document::{Gap, GapKind},
-        evidence::mentions,
+        search::mentions,
     },
     kafka::{ClientType, KeyId, key},
 };

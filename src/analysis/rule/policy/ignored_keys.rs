@@ -16,7 +16,7 @@ use crate::{
     },
     input::{
         client::{LayerOrigin, LayerValue},
-        evidence::mentions,
+        search::mentions,
     },
     kafka::{KeyId, Value, key},
     model::{framework::FrameworkKey, resolve::is_fallback},

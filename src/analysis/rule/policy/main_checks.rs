@@ -19,8 +19,8 @@ use crate::{
     base::rule_id,
     input::{
         client::{EvidenceLevel, Host, Inference, UnreadSource},
-        evidence::Weakening,
         frameworks::config_source::is_application_file,
+        search::Weakening,
     },
     kafka::key,
 };

@@ -7,7 +7,7 @@ use super::{
 use crate::{
     analysis::finding::{Clause, Finding, Outcome, Severity},
     base::{rule_id, version::VersionSet},
-    input::evidence::lookups::KeyUse,
+    input::search::lookups::KeyUse,
     kafka::Role,
 };
 

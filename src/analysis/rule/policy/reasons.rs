@@ -23,9 +23,9 @@ use crate::{
             BranchVariation, Client, ClientEntry, ExactlyOnceSink, Explicit, Host, Inference, OtherReader,
         },
         document::ClientKind,
-        evidence::mentions,
         frameworks::config_source::is_application_file,
         layout::{is_form, is_source_code},
+        search::mentions,
     },
     kafka::{ClientType, KeyId, Role, family::lookup, java_trim, key},
     model::{

@@ -9,7 +9,7 @@ use crate::{
     input::{
         client::{Client, Host, ParsedFile},
         document::ClientKind,
-        evidence::without_comments,
+        search::without_comments,
     },
     kafka::Role,
 };

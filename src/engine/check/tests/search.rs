@@ -17,8 +17,8 @@ use crate::{
         request::{file_request::FileRequest, scope::Scope},
     },
     input::{
-        evidence::{Outline, find_assignments, for_each_name, without_comments},
         ownership::OwnedLine,
+        search::{Outline, find_assignments, for_each_name, without_comments},
     },
 };
 

@@ -12,9 +12,9 @@ use crate::{
     input::{
         assembly::Files,
         code::{ChangedSource, files_of_unconnected_modules},
-        evidence::{SearchScope, Subject, search},
         layout::{is_source_code, is_test_code, source_root},
         ownership::{includes, may_set_names},
+        search::{SearchScope, Subject, search},
     },
     kafka::Role,
     workspace::build_files::is_build_file,

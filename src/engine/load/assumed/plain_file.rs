@@ -9,7 +9,7 @@ use crate::{
         client::split_own_name,
         deployments::declared::is_kafka_key,
         document::{Entry, Syntax},
-        evidence::Weakening,
+        search::Weakening,
     },
     kafka::{DeliveryUse, KeyId, Role, is_known_setting, key},
     model::classify::{Dialect, Kind, classify},

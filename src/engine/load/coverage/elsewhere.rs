@@ -13,10 +13,10 @@ use crate::{
     engine::{parallel, request::file_request::FileRequest},
     input::{
         assembly::Files,
-        evidence::{Evidence, Subject, Support},
         layout::{deployed_module, is_source_code},
         ownership::{OwnedLine, ProjectSearch, evidence_in},
         reader::configured_module,
+        search::{Evidence, Subject, Support},
     },
 };
 

@@ -13,10 +13,10 @@ use crate::{
     input::{
         assembly::Files,
         document::{Gap, GapKind},
-        evidence::{Evidence, LibraryUse, Spelling, Subject, Support},
         layout::FileType,
         overlays::charts_around,
         ownership::{Owner, service_of},
+        search::{Evidence, LibraryUse, Spelling, Subject, Support},
     },
     kafka::Role,
     model::classify::{Dialect, Kind},

@@ -29,9 +29,9 @@ use crate::{
         assembly::Files,
         client::{Client, ParsedFile},
         document::{Gap, GapKind},
-        evidence::Evidence,
         frameworks::application::{FileUse, Loading, is_framework_key},
         ownership::evidence_in,
+        search::Evidence,
     },
     model::classify::Kind,
 };

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use crate::{
     base::source::file_name,
-    input::{assembly::Files, evidence::LibraryUse, layout::go_module_path},
+    input::{assembly::Files, layout::go_module_path, search::LibraryUse},
 };
 
 /// The starts of relative imports and of the usual aliases for a project's root.

@@ -1,6 +1,6 @@
 //! Classifies evidence by whether it gets a gap and a row.
 
-use crate::input::evidence::Evidence;
+use crate::input::search::Evidence;
 
 /// The evidence that gets a gap, with the index of each file.
 pub(super) type Unaccounted = Vec<(usize, Vec<(Evidence, Standing)>)>;

@@ -12,10 +12,10 @@ use crate::{
     input::{
         assembly::Files,
         document::GapKind,
-        evidence::{Evidence, SearchScope, Spelling, Subject, Weakening, search},
         layout::{MAIN_RESOURCES, is_source_code},
         overlays::charts_around,
         ownership::{Owner, evidence_in},
+        search::{Evidence, SearchScope, Spelling, Subject, Weakening, search},
     },
 };
 

@@ -7,8 +7,8 @@ use crate::{
     engine::request::rendering::renders::{Render, Renders},
     input::{
         assembly::Files,
-        evidence::{Assignment, Weakening, find_assignments, literal, without_comments},
         overlays::{Tool, included_helper, open_blocks, values_in},
+        search::{Assignment, Weakening, find_assignments, literal, without_comments},
     },
 };
 

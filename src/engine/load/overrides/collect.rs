@@ -21,8 +21,8 @@ use crate::{
         client::{
             Client, ClientLayer, LayerSetting, LayerValue, LayeredClient, Override, UnreadSource, attach,
         },
-        evidence::{Weakening, guarantee_key, literal},
         layout::is_source_code,
+        search::{Weakening, guarantee_key, literal},
     },
 };
 

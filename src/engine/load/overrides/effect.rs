@@ -5,7 +5,7 @@ use crate::{
     engine::load::loaded::LoadedFile,
     input::{
         document::UNKNOWN,
-        evidence::{Weakening, literal},
+        search::{Weakening, literal},
     },
     kafka::{DeliveryGuarantee, KeyId, Role, SerializerKey},
     model::{

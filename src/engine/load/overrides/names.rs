@@ -23,15 +23,15 @@ use crate::{
     input::{
         assembly::Files,
         client::{ClientLayer, LayerSetting, LayeredClient},
-        evidence::{
-            Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,
-            squash,
-        },
         frameworks::{application::config_repository_of, config_source::is_application_file},
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_source_code, split_words},
         overlays::{charts_around, values_in},
         ownership::{OwnedLine, ProjectSearch, Reach, evidence_in, service_of},
         reader::linked_variables,
+        search::{
+            Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,
+            squash,
+        },
     },
     kafka::{DeliveryUse, KeyId},
 };

@@ -8,9 +8,9 @@ use crate::{
     input::{
         assembly::Files,
         client::{LayerSetting, LayerValue, Provenance},
-        evidence::{find_assignments, words},
         frameworks::config_source::{ConfigFiles, is_application_file, is_yaml},
         layout::is_source_code,
+        search::{find_assignments, words},
     },
     kafka::KeyId,
 };

@@ -5,9 +5,9 @@ use crate::{
     base::source::{FileSpan, Span},
     input::{
         assembly::Files,
-        evidence::{Weakening, literal, words},
         overlays::{charts_around, values_in},
         ownership::ProjectSearch,
+        search::{Weakening, literal, words},
     },
 };
 

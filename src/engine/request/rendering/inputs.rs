@@ -29,11 +29,11 @@ use crate::{
     },
     input::{
         assembly::Files,
-        evidence::{SearchScope, has_client_settings, is_searched, search},
         frameworks::config_source::{is_application_file, is_yaml},
         layout::{MAIN_RESOURCES, directories},
         overlays::{RenderUnit, Tool, absent_dependencies, units_of},
         reader::{configured_module, is_candidate, is_source_code, may_name_module},
+        search::{SearchScope, has_client_settings, is_searched, search},
     },
     workspace::rendering::{Confined, RenderJob, Renderer},
 };

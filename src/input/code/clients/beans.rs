@@ -21,12 +21,12 @@ use crate::{
             source_file::SourceFile,
         },
         document::ClientKind,
-        evidence::without_comments,
         frameworks::{
             application::{Application, Scenario},
             camel::has_endpoint_with_delivery_option,
         },
         layout::split_words,
+        search::without_comments,
     },
     kafka::{KeyId, Role},
 };

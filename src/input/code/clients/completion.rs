@@ -14,14 +14,14 @@ use crate::{
         client::{LayerSetting, LayerValue, LayeredClient},
         code::{constants, module::Module, source_file::SourceFile},
         document::GapKind,
-        evidence::{
+        frameworks::config_source::{is_application_file, known_text},
+        layout::{is_source_tree, is_test_code},
+        search::{
             access::{Access, KeyConstant, accesses_to_constant, accesses_to_key, declares},
             code_with, has_outside_comments,
             lookups::{LOGIN_PROPERTY, supplies_login},
             without_comments,
         },
-        frameworks::config_source::{is_application_file, known_text},
-        layout::{is_source_tree, is_test_code},
     },
     kafka::Role,
 };

@@ -17,9 +17,9 @@ use crate::{
             ir::{ClassDef, ExprKind, LiteralValue},
             module::Module,
         },
-        evidence::{code_with, without_comments},
         frameworks::{config_source::relaxed_name, spring::documented_name},
         layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
+        search::{code_with, without_comments},
     },
     kafka::KeyId,
 };

@@ -16,7 +16,7 @@ use crate::{
         deployments::container::{
             ConnectCluster, ResourceRef, VariableSources, env_from_references, mounted_config_map_overrides,
         },
-        evidence::has_client_settings,
+        search::has_client_settings,
         syntax::yaml,
     },
 };

@@ -11,7 +11,7 @@ const PATH_LENGTH: Limit = Limit::new(1000, "bytes in one HOCON path");
 
 /// A `path = value` assignment. Objects are flattened, so `a { b = 1 }` assigns to `a.b`.
 #[derive(Clone)]
-pub(super) struct Assignment {
+pub(crate) struct Assignment {
     pub(crate) path: String,
     /// The key as spelt in the assignment, without the path of the enclosing objects.
     pub(crate) key: String,
@@ -49,7 +49,7 @@ pub(super) enum Piece {
 }
 
 #[derive(Default)]
-pub(super) struct HoconFile {
+pub(crate) struct HoconFile {
     pub(crate) assignments: Vec<Assignment>,
     pub(crate) comments: Vec<Span>,
     /// Whether the file uses braces or `${?…}`, which rules out a properties file.

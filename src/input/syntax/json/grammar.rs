@@ -12,7 +12,7 @@ use crate::{
 
 /// The JSON grammar, with the context of the file that it edits.
 pub(crate) struct Json {
-    pub(super) about: GrammarContext,
+    pub(crate) about: GrammarContext,
 }
 
 impl Grammar for Json {

@@ -19,11 +19,11 @@ const MAX_TOKENS: usize = 1 << 18;
 /// The result of parsing a JSON file.
 pub(crate) struct ParsedJson<'a> {
     /// The top-level value.
-    pub(super) root: Option<Node<'a>>,
+    pub(crate) root: Option<Node<'a>>,
     /// The position and cause of the first syntax error, at which a strict parser would stop.
-    pub(super) first_error: Option<(Span, String)>,
+    pub(crate) first_error: Option<(Span, String)>,
     /// The spans of comments, which are common even though JSON does not allow them.
-    pub(super) comments: Vec<Span>,
+    pub(crate) comments: Vec<Span>,
 }
 
 /// Parses `text` as strict JSON and records the first syntax error. Returns `None` if it is too long or too

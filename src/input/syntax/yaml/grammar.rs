@@ -20,11 +20,11 @@ use crate::{
 /// The grammar for editing one YAML document. Edits inside an embedded properties file are delegated to that
 /// file's grammar.
 pub(crate) struct Yaml {
-    pub(super) about: GrammarContext,
+    pub(crate) about: GrammarContext,
     /// The embedded properties files, in source order.
-    pub(super) embedded: Arc<[Arc<Embedded>]>,
+    pub(crate) embedded: Arc<[Arc<Embedded>]>,
     /// Pairs of an anchored node's span and the span of an alias that refers to it.
-    pub(super) alias_uses: Arc<[(Span, Span)]>,
+    pub(crate) alias_uses: Arc<[(Span, Span)]>,
 }
 
 impl Yaml {

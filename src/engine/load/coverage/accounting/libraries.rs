@@ -10,10 +10,10 @@ use crate::{
         standing::Standing::{self, Read, UnreadClient},
     },
     input::{
-        evidence::{LibraryUse, Support, is_camel_component},
         layout::{Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, is_source_code},
         ownership::{includes, service_of},
         reader::is_read_as_code,
+        search::{LibraryUse, Support, is_camel_component},
     },
     kafka::Role,
 };

@@ -4,7 +4,7 @@ use crate::{
     base::sort::sorted_unique,
     input::{
         code::{build::declares_import, clients::annotations::jvm_files_mentioning, module::Module},
-        evidence::{SearchScope, Subject, search},
+        search::{SearchScope, Subject, search},
     },
     kafka::Role,
 };

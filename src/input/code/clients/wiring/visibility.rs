@@ -18,9 +18,9 @@ use crate::{
             site::Location,
             source_file::SourceFile,
         },
-        evidence::{without_comments, words},
         frameworks::application::Application,
         layout::{Dependencies, Dependency, runtime_modules, source_root},
+        search::{without_comments, words},
     },
     kafka::Role,
 };
