@@ -1,6 +1,6 @@
 //! The steps that advice can leave to the user, and their words in helps, fixes, the summary and `explain`.
 
-use crate::input::client::Effect;
+use crate::input::client::RiskyChange;
 
 /// A step that the user must take, or a consequence to expect, besides making an edit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -28,16 +28,16 @@ pub(crate) enum RemainingStep {
 
 impl RemainingStep {
     /// Returns the step that an effect leaves to a client of which nothing else is known.
-    pub(crate) const fn usual_after(effect: Effect) -> Self {
+    pub(crate) const fn usual_after(effect: RiskyChange) -> Self {
         match effect {
-            Effect::AutoCommitOff => Self::CommitInJavaLoop,
-            Effect::ManualAckMode => Self::Acknowledge,
-            Effect::TransactionalId => Self::SendInTransactions,
-            Effect::ExactlyOnce => Self::PrepareCluster,
-            Effect::NewGroupId => Self::CopyOffsets,
-            Effect::NewApplicationId => Self::RebuildState,
-            Effect::TooManyInFlight => Self::LimitInFlight,
-            Effect::IgnoredSettings => Self::ExpectIgnoredSettings,
+            RiskyChange::AutoCommitOff => Self::CommitInJavaLoop,
+            RiskyChange::ManualAckMode => Self::Acknowledge,
+            RiskyChange::TransactionalId => Self::SendInTransactions,
+            RiskyChange::ExactlyOnce => Self::PrepareCluster,
+            RiskyChange::NewGroupId => Self::CopyOffsets,
+            RiskyChange::NewApplicationId => Self::RebuildState,
+            RiskyChange::TooManyInFlight => Self::LimitInFlight,
+            RiskyChange::IgnoredSettings => Self::ExpectIgnoredSettings,
         }
     }
 

@@ -12,7 +12,7 @@ use crate::{
         rule::{Rule, step_to_commit},
     },
     base::{sort::sorted_unique, text::to_sentence},
-    input::client::{Effect, Host},
+    input::client::{Host, RiskyChange},
     kafka::{Role, Value, key},
     model::resolve::ResolvedClient,
 };
@@ -90,9 +90,9 @@ impl Audience {
     }
 
     /// Returns a sentence for each step that a remedy with these effects leaves to one of the clients.
-    pub(crate) fn remaining_steps(&self, effects: &[Effect]) -> Vec<String> {
-        let steps_after = |effect: &Effect| match self.0.len() {
-            0 if *effect == Effect::AutoCommitOff => {
+    pub(crate) fn remaining_steps(&self, effects: &[RiskyChange]) -> Vec<String> {
+        let steps_after = |effect: &RiskyChange| match self.0.len() {
+            0 if *effect == RiskyChange::AutoCommitOff => {
                 vec![RemainingStep::CommitInJavaLoop, RemainingStep::CommitInFramework]
             }
             0 => vec![RemainingStep::usual_after(*effect)],
@@ -134,16 +134,16 @@ impl Audience {
 }
 
 /// Returns the steps that an effect leaves to a client.
-fn steps_for_client(effect: Effect, traits: &ClientTraits) -> Vec<RemainingStep> {
+fn steps_for_client(effect: RiskyChange, traits: &ClientTraits) -> Vec<RemainingStep> {
     let has = |name| traits.contains(name);
     let is_concerned = match effect {
-        Effect::AutoCommitOff => return Vec::from_iter(traits.step_to_commit),
-        Effect::ManualAckMode => has("spring"),
-        Effect::TransactionalId => !["consumer", "connect", "flink", "streams"].into_iter().any(has),
-        Effect::ExactlyOnce | Effect::NewApplicationId => has("streams"),
-        Effect::NewGroupId => has("consumer") && !has("streams"),
-        Effect::TooManyInFlight => !has("consumer"),
-        Effect::IgnoredSettings => true,
+        RiskyChange::AutoCommitOff => return Vec::from_iter(traits.step_to_commit),
+        RiskyChange::ManualAckMode => has("spring"),
+        RiskyChange::TransactionalId => !["consumer", "connect", "flink", "streams"].into_iter().any(has),
+        RiskyChange::ExactlyOnce | RiskyChange::NewApplicationId => has("streams"),
+        RiskyChange::NewGroupId => has("consumer") && !has("streams"),
+        RiskyChange::TooManyInFlight => !has("consumer"),
+        RiskyChange::IgnoredSettings => true,
     };
     Vec::from_iter(is_concerned.then(|| RemainingStep::usual_after(effect)))
 }

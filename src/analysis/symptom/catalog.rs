@@ -8,7 +8,7 @@ use super::{codes::ErrorCode, exposure::Risk};
 use crate::{
     analysis::finding::Outcome,
     analysis::rule::definition::{Rule, rule},
-    input::client::Effect,
+    input::client::RiskyChange,
 };
 
 const FILES: [&str; 11] = [
@@ -74,7 +74,7 @@ pub(crate) struct Symptom {
     pub other_causes: Option<String>,
     pub fix: String,
     /// The effects of following `fix` that leave a step for the user. The answer adds those steps.
-    pub effects: Vec<Effect>,
+    pub effects: Vec<RiskyChange>,
     /// The ids of the rules that detect causes of this symptom. The affected releases are taken from these
     /// rules.
     pub rules: Vec<String>,

@@ -10,7 +10,7 @@ use crate::{
     base::sort::sorted_unique,
     cli::{CliError, Terminal, reading::build_scope},
     engine::{check::queries::inspection::inspect_clients, request::scope::Overrides},
-    input::{client::Effect, layout::is_source_code},
+    input::{client::RiskyChange, layout::is_source_code},
     kafka::DeliveryGuarantee,
     model::resolve::ResolvedClient,
     render::symptom::write_section,
@@ -57,9 +57,9 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
     }
 
     let duties = DUTIES.iter().map(|duty| audience.select(duty)).filter(|duty| !duty.is_empty());
-    let commits = audience.remaining_steps(&[Effect::AutoCommitOff]);
+    let commits = audience.remaining_steps(&[RiskyChange::AutoCommitOff]);
     write_section("what the code must still do", duties.chain(commits), style, out)?;
-    let steps = audience.remaining_steps(&[Effect::TransactionalId, Effect::ExactlyOnce]);
+    let steps = audience.remaining_steps(&[RiskyChange::TransactionalId, RiskyChange::ExactlyOnce]);
     Ok(write_section("before you deploy", steps, style, out)?)
 }
 

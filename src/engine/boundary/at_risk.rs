@@ -23,7 +23,7 @@ use crate::{
     },
     engine::{load::inventory::Inventory, request::lookup::Lookup},
     input::{
-        client::{Effect, EvidenceLevel},
+        client::{EvidenceLevel, RiskyChange},
         layout::is_source_code,
     },
     kafka::{
@@ -110,7 +110,7 @@ impl ReaderAtRisk {
         let files = &inventory.files;
         let automatic: Vec<_> = rows.iter().filter(|row| commits_automatically(row)).collect();
         let steps = automatic.iter().flat_map(|row| clients_of(row, inventory)).flat_map(|id| {
-            ConcernedClients::only(files[id.file].client_part(id)).steps_after(Effect::AutoCommitOff)
+            ConcernedClients::only(files[id.file].client_part(id)).steps_after(RiskyChange::AutoCommitOff)
         });
 
         let connect_prefix = rows.iter().find_map(|row| connect_prefix(row, inventory));

@@ -29,10 +29,10 @@ use crate::{
         stage::leaves_development,
         vfs::FileSystem,
     },
-    engine::load::coverage::{WeakValue, changes_spring_client, weak_evidence},
+    engine::load::coverage::{WeakValue, changes_spring_client, weak_signs},
     input::{
         layout::is_source_code,
-        search::{Evidence, guarantee_key, words},
+        search::{Sign, guarantee_key, words},
     },
 };
 
@@ -120,10 +120,10 @@ fn added_spans(source: &Source, old: Option<&Source>) -> Vec<Span> {
 
     let text = source.whole_text();
     let owners: HashSet<_> = text.lines().map(|line| line.trim().trim_start_matches("- ")).collect();
-    let continues = |current: &Evidence, earlier: &Evidence| {
+    let continues = |current: &Sign, earlier: &Sign| {
         // A value has moved to another container or release if the one that had it still exists.
         let has_moved = owner(earlier).is_some_and(|old| Some(old) != owner(current) && owners.contains(old));
-        let settings = [earlier, current].map(|evidence| evidence.weakening().map(|weak| &*weak.setting));
+        let settings = [earlier, current].map(|sign| sign.weakening().map(|weak| &*weak.setting));
         let is_raised = settings == [Some("acks=0"), Some("acks=1")];
         (earlier.weakening() == current.weakening() || is_raised) && !has_moved
     };
@@ -131,9 +131,9 @@ fn added_spans(source: &Source, old: Option<&Source>) -> Vec<Span> {
     let line = |source: &Source, span: Span| source.text(source.whole_line(span.start)).trim().to_owned();
     let mut before: Vec<_> = old
         .iter()
-        .flat_map(|old| weak_evidence(old).into_iter().map(|earlier| (line(old, earlier.span), earlier)))
+        .flat_map(|old| weak_signs(old).into_iter().map(|earlier| (line(old, earlier.span), earlier)))
         .collect();
-    let mut now = weak_evidence(source);
+    let mut now = weak_signs(source);
 
     // Each old value cancels one current value. Unchanged lines go first, so that the changed ones remain.
     for needs_same_line in [true, false] {
@@ -148,9 +148,9 @@ fn added_spans(source: &Source, old: Option<&Source>) -> Vec<Span> {
 }
 
 /// Returns the line that names the container or release around a value, unless that is the value's own name.
-fn owner(evidence: &Evidence) -> Option<&str> {
+fn owner(sign: &Sign) -> Option<&str> {
     let mut names =
-        evidence.section.title.lines().filter(|line| line.trim_start_matches('"').starts_with("name"));
+        sign.section.title.lines().filter(|line| line.trim_start_matches('"').starts_with("name"));
     names.find(|line| words(line).all(|word| guarantee_key(word).is_none())).map(str::trim)
 }
 

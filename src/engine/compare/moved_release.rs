@@ -138,7 +138,7 @@ fn is_build_edited(file: &Path, lines: &ChangedLines<'_>, lookup: &Lookup) -> bo
         return false;
     };
     let Some(build) = lookup.own_build(file, &project) else { return false };
-    build.evidence.iter().any(|line| {
+    build.lines.iter().any(|line| {
         let Ok(bytes) = lookup.file_system.read(&line.path) else { return false };
         let name = display_path_in(&*lookup.file_system, &line.path, &lookup.here);
         lines.is_edited(&Source::new(name, bytes))

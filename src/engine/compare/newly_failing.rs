@@ -26,7 +26,7 @@ use crate::{
 
 /// The effect that a finding had on a plain run, from the mildest to the worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Effect {
+enum PlainResult {
     BelowThreshold,
     InBaseline,
     Failed,
@@ -34,12 +34,12 @@ enum Effect {
 
 /// The effects of the findings in a base revision.
 struct OldEffects {
-    each: Vec<Effect>,
+    each: Vec<PlainResult>,
     /// The worst effect of each rule, among the findings that are no longer in their place.
-    moved: HashMap<&'static str, Effect>,
+    moved: HashMap<&'static str, PlainResult>,
     /// The worst effect of each rule.
-    by_rule: HashMap<&'static str, Effect>,
-    worst: Option<Effect>,
+    by_rule: HashMap<&'static str, PlainResult>,
+    worst: Option<PlainResult>,
 }
 
 /// Clears `is_old` for each finding that only the baseline of `base` covers, or that fails only the current run.
@@ -73,11 +73,11 @@ pub(super) fn reopen(
             continue;
         }
         let help = match effects.of_predecessor(finding, matched) {
-            Some(Effect::InBaseline) => {
+            Some(PlainResult::InBaseline) => {
                 run.report.findings[index].has_left_baseline = true;
                 "the baseline no longer covers this old finding; to accept every finding that blocks, use --write-baseline with --diff-base"
             }
-            Some(Effect::BelowThreshold) if run.is_failed_by(finding) => {
+            Some(PlainResult::BelowThreshold) if run.is_failed_by(finding) => {
                 "this finding is old, but only now meets the `fail-on` threshold"
             }
             // The base failed on this finding too, or no run fails on it. Either way, this change is not to blame.
@@ -129,9 +129,9 @@ impl OldEffects {
         let run = &base.pass.run;
         let effect = |(finding, is_covered): (&Finding, bool)| {
             if is_covered {
-                return Effect::InBaseline;
+                return PlainResult::InBaseline;
             }
-            if run.is_failed_by(finding) { Effect::Failed } else { Effect::BelowThreshold }
+            if run.is_failed_by(finding) { PlainResult::Failed } else { PlainResult::BelowThreshold }
         };
         let is_covered = baselines.covered(&base.request.lookup, run);
         let each: Vec<_> = run.report.findings.iter().zip(is_covered).map(effect).collect();
@@ -150,7 +150,7 @@ impl OldEffects {
 
     /// Returns the effect that an old finding had. If it is not known which finding that was, the worst candidate
     /// counts. A base that passed has no `Failed` one, so this never lets a passing run start to fail.
-    fn of_predecessor(&self, finding: &Finding, matched: Option<usize>) -> Option<Effect> {
+    fn of_predecessor(&self, finding: &Finding, matched: Option<usize>) -> Option<PlainResult> {
         if let Some(index) = matched {
             return Some(self.each[index]);
         }
@@ -158,7 +158,7 @@ impl OldEffects {
     }
 }
 
-fn keep_worst(effects: &mut HashMap<&'static str, Effect>, rule: &'static str, effect: Effect) {
+fn keep_worst(effects: &mut HashMap<&'static str, PlainResult>, rule: &'static str, effect: PlainResult) {
     let worst = effects.entry(rule).or_insert(effect);
     *worst = effect.max(*worst);
 }

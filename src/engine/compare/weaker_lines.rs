@@ -6,7 +6,7 @@ use super::{changed_files::ChangedFile, line_users::LineUsers};
 use crate::{
     base::source::{FileSpan, Source, Span},
     input::search::{
-        Evidence, SearchScope, Subject, has_client_prefix, mentions, search, strong_value, written_keys,
+        SearchScope, Sign, Subject, has_client_prefix, mentions, search, strong_value, written_keys,
     },
     kafka::DeliveryGuarantee,
     model::resolve::take_known_matches,
@@ -181,30 +181,29 @@ pub(super) fn delivery_values(source: &Source) -> (Vec<String>, HashMap<&'static
 }
 
 /// Returns the settings that the search finds in a file, and those lines that a listed client is known to get.
-fn settings_in(source: &Source, has_client: &dyn Fn(&FileSpan) -> bool) -> Vec<Evidence> {
+fn settings_in(source: &Source, has_client: &dyn Fn(&FileSpan) -> bool) -> Vec<Sign> {
     let mut settings = search(source, source.name(), SearchScope::Lenient, &[]);
-    let spans: HashSet<_> = settings.iter().map(|evidence| evidence.span).collect();
+    let spans: HashSet<_> = settings.iter().map(|sign| sign.span).collect();
 
     let mut further = search(source, source.name(), SearchScope::OfClient, &[]);
-    further.retain(|&Evidence { span, .. }| {
+    further.retain(|&Sign { span, .. }| {
         !spans.contains(&span) && has_client(&FileSpan { source: source.clone(), span })
     });
     settings.extend(further);
 
-    settings.retain(|evidence| !names_placeholder_of_framework_key(evidence, source));
+    settings.retain(|sign| !names_placeholder_of_framework_key(sign, source));
     settings
 }
 
 /// Whether evidence is the name of a placeholder in the value of a framework's key. That key says what the line sets.
-fn names_placeholder_of_framework_key(evidence: &Evidence, source: &Source) -> bool {
-    let start = evidence.span.start;
+fn names_placeholder_of_framework_key(sign: &Sign, source: &Source) -> bool {
+    let start = sign.span.start;
     let before = source.text(Span::new(source.whole_line(start).start, start));
     if !before.ends_with("${") {
         return false;
     }
     // The title ends with the keys above the line, from the innermost to the outermost.
-    let path =
-        evidence.section.title.lines().rev().chain([&*before]).collect::<String>().replace([':', ' '], "");
+    let path = sign.section.title.lines().rev().chain([&*before]).collect::<String>().replace([':', ' '], "");
     has_client_prefix(&path) || mentions(&path, "springcloudstream")
 }
 
@@ -216,16 +215,16 @@ fn values_in(
     keys: &mut HashMap<&'static str, usize>,
 ) -> Vec<Value> {
     let mut values = Vec::new();
-    for evidence in settings_in(source, has_client) {
-        let Subject::Setting { key, value, weakening, .. } = evidence.subject else { continue };
+    for sign in settings_in(source, has_client) {
+        let Subject::Setting { key, value, weakening, .. } = sign.subject else { continue };
         let (kind, guarantee, setting) = match (weakening, strong_value(key, &value)) {
             (Some(weak), _) => (Kind::Weak, weak.guarantee, weak.setting),
             (_, Some((guarantee, setting))) => (Kind::Strong, guarantee, setting.into()),
             _ => continue,
         };
-        let line = source.text(source.whole_line(evidence.span.start)).trim().to_owned();
-        let at = FileSpan { source: source.clone(), span: evidence.span };
-        let context = [evidence.section.title.clone(), line];
+        let line = source.text(source.whole_line(sign.span.start)).trim().to_owned();
+        let at = FileSpan { source: source.clone(), span: sign.span };
+        let context = [sign.section.title.clone(), line];
         values.push(Value { file, key, setting, guarantee, kind, at, context });
     }
 

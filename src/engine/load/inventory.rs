@@ -156,7 +156,7 @@ impl Inventory {
         let searched = inventory.parse_and_add(pending, request, notices)?;
 
         // This adds and drops files, so it must precede the steps that store their indices.
-        inventory.account_for_evidence(searched, &elsewhere, request, notices)?;
+        inventory.account_for_signs(searched, &elsewhere, request, notices)?;
 
         #[cfg(feature = "tree-sitter")]
         super::stray_keys::remove_stray_consumers(&mut inventory.files, &inventory.cache);
@@ -235,7 +235,7 @@ impl Inventory {
         pending
     }
 
-    /// Parses and adds the pending files. Those that have only evidence are returned instead of added.
+    /// Parses and adds the pending files. Those that have only signs are returned instead of added.
     fn parse_and_add(
         &mut self,
         pending: Vec<(Option<ParseResult>, PendingInput)>,
@@ -246,9 +246,8 @@ impl Inventory {
         let cache = &self.cache;
         let results =
             parallel::map(pending, |(parsed, file)| parsed.unwrap_or_else(|| file.parse(cache, working_dir)));
-        let (searched, kept): (Vec<_>, Vec<_>) = results
-            .into_iter()
-            .partition(|parsed| matches!(parsed, Ok(Some(file)) if file.has_only_evidence));
+        let (searched, kept): (Vec<_>, Vec<_>) =
+            results.into_iter().partition(|parsed| matches!(parsed, Ok(Some(file)) if file.has_only_signs));
 
         for parsed in kept {
             self.add(parsed, request, notices)?;
@@ -256,10 +255,10 @@ impl Inventory {
         Ok(searched)
     }
 
-    /// Adds a gap for the evidence that no client accounts for. The `searched` files are kept only if they get one, or
+    /// Adds a gap for the signs that no client accounts for. The `searched` files are kept only if they get one, or
     /// have a client under a prefix.
     /// `elsewhere` has the sorted paths of the files that were not requested, but name a requested service.
-    fn account_for_evidence(
+    fn account_for_signs(
         &mut self,
         searched: Vec<ParseResult>,
         elsewhere: &[PathBuf],
@@ -284,10 +283,8 @@ impl Inventory {
             self.load_overriding_file(path, request, notices)?;
         }
 
-        let foreign = foreign
-            .into_iter()
-            .filter_map(|(source, evidence)| Some((self.id_of(&source)?, evidence)))
-            .collect();
+        let foreign =
+            foreign.into_iter().filter_map(|(source, sign)| Some((self.id_of(&source)?, sign))).collect();
         let gaps = coverage::add_gaps(&mut self.files, &mut overrides, foreign, request, &self.cache);
         overrides.apply(&mut self.files, &gaps);
         super::prefix_gaps::add_prefix_gaps(&mut self.files);
@@ -344,7 +341,7 @@ impl Inventory {
             input,
             interest,
             is_claimed: false,
-            has_only_evidence: true,
+            has_only_signs: true,
             parsed: file,
             classification,
         };

@@ -9,9 +9,9 @@ use crate::input::{
     document::ClientIdentity,
     layout::{MAIN_RESOURCES, deployed_module},
     overlays::charts_around,
-    ownership::{OwnedLine, evidence_in},
+    ownership::{OwnedLine, signs_in},
     reader::modules_named_in_text_or_path,
-    search::Evidence,
+    search::Sign,
 };
 
 /// The services whose requirements apply to an unlinked override.
@@ -51,11 +51,10 @@ impl Overridden {
             return Self::Services(Vec::new());
         }
 
-        let weakens_any = |evidence: &Evidence| {
-            evidence.weakening().is_some()
-                && OwnedLine::of(evidence, source, files).weakens_every_application()
+        let weakens_any = |sign: &Sign| {
+            sign.weakening().is_some() && OwnedLine::of(sign, source, files).weakens_every_application()
         };
-        if evidence_in(source, files).iter().any(weakens_any) {
+        if signs_in(source, files).iter().any(weakens_any) {
             return Self::Any;
         }
         if !has_only_variables && !is_in_chart() {

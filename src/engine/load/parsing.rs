@@ -22,7 +22,7 @@ use crate::{
         assembly::{AssembledFile, Files},
         client::ParsedFile,
         document::{Syntax, unparsed_document},
-        ownership::evidence_in,
+        ownership::signs_in,
         reader,
     },
     model::{
@@ -52,8 +52,8 @@ pub(super) struct ParsedInput {
     pub(super) input: Input,
     pub(super) interest: Interest,
     pub(super) is_claimed: bool,
-    /// Whether the file is only loaded for its evidence, and is dropped again if that is accounted for.
-    pub(super) has_only_evidence: bool,
+    /// Whether the file is only loaded for its signs, and is dropped again if those are accounted for.
+    pub(super) has_only_signs: bool,
     pub(super) parsed: Arc<ParsedFile>,
     pub(super) classification: Classification,
 }
@@ -109,11 +109,11 @@ impl PendingInput {
             || classification.kind != Kind::NotKafka
             || !file.gaps().is_empty()
             || may_configure_librdkafka(file.whole());
-        let has_only_evidence =
-            !is_kept && interest == Interest::Requested && !evidence_in(file.source(), cache).is_empty();
+        let has_only_signs =
+            !is_kept && interest == Interest::Requested && !signs_in(file.source(), cache).is_empty();
         let parsed =
-            ParsedInput { input, interest, is_claimed, has_only_evidence, parsed: file, classification };
-        Ok((is_kept || has_only_evidence).then(|| Box::new(parsed)))
+            ParsedInput { input, interest, is_claimed, has_only_signs, parsed: file, classification };
+        Ok((is_kept || has_only_signs).then(|| Box::new(parsed)))
     }
 }
 

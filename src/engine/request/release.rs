@@ -201,7 +201,7 @@ impl Lookup {
     }
 
     fn release_of_build(&self, build: &Detected) -> DecidedRelease {
-        let spec = ReleaseSpec::from_evidence(build, self.cite(build));
+        let spec = ReleaseSpec::from_build(build, self.cite(build));
         let from = match build.says {
             DeclaredRelease::Releases(_) => ReleaseOrigin::BuildFiles,
             DeclaredRelease::TooOld => ReleaseOrigin::TooOld,
@@ -212,7 +212,7 @@ impl Lookup {
         let is_unclear = from == ReleaseOrigin::Unclear;
         DecidedRelease {
             is_newer: is_unclear && build.is_newer_than_tables(),
-            is_build_invalid: is_unclear && build.evidence.iter().any(|line| line.is_invalid),
+            is_build_invalid: is_unclear && build.lines.iter().any(|line| line.is_invalid),
             ..DecidedRelease::new(spec, from, ReleaseCertainty { in_doubt, ..ReleaseCertainty::default() })
         }
     }
@@ -252,7 +252,7 @@ impl Lookup {
     }
 
     fn cite(&self, build: &Detected) -> String {
-        build.format_evidence(&*self.file_system, &self.here)
+        build.cite_lines(&*self.file_system, &self.here)
     }
 }
 

@@ -82,10 +82,10 @@ impl ReleaseSpec {
     /// Selects the releases detected in build files. If the release is unclear or older than all known ones,
     /// selects the newest possible release and explains that in `because`.
     pub fn from_build_files(detected: &Detected, working_dir: &Path) -> Self {
-        Self::from_evidence(detected, detected.reason(working_dir))
+        Self::from_build(detected, detected.reason(working_dir))
     }
 
-    pub(super) fn from_evidence(detected: &Detected, lines: String) -> Self {
+    pub(super) fn from_build(detected: &Detected, lines: String) -> Self {
         if let Some(guess) = detected.guessed_release() {
             // A newer guess must not hide a release on which the default for idempotence has no effect.
             let set =

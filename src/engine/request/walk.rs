@@ -19,7 +19,7 @@ use crate::{
     input::{
         layout::{SkipReason, is_copy, skip_reason},
         reader::is_candidate,
-        search::{is_searched, may_have_evidence},
+        search::{is_searched, may_have_signs},
     },
 };
 
@@ -262,7 +262,7 @@ fn classify_entry(file: DirEntry, file_system: &dyn FileSystem) -> Option<WalkEn
     if !is_candidate(&lossy_name(&file)) {
         // A file without a reader is only searched for evidence of a client.
         let bytes = (file.kind == FileKind::File).then(|| file_system.read_listed(&file.path))?.ok()?;
-        return may_have_evidence(&lossy_name(&file), &bytes).then_some(WalkEntry::File(file.path));
+        return may_have_signs(&lossy_name(&file), &bytes).then_some(WalkEntry::File(file.path));
     }
     if file.kind == FileKind::File || file_system.is_file(&file.path) {
         return Some(WalkEntry::File(file.path));

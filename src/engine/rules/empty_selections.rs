@@ -49,7 +49,7 @@ use crate::{
         build_files::is_build_file,
         project::{
             Layer, Project, SettingSource,
-            unmatched::{Candidates, Effect, ServiceProfiles, Unmatched},
+            unmatched::{Candidates, SelectionRisk, ServiceProfiles, Unmatched},
         },
     },
 };
@@ -110,9 +110,11 @@ pub(crate) fn report(
         }
 
         for unmatched in empty_selections {
-            let is_finding = is_enforced && unmatched.effect != Effect::Harmless;
+            let is_finding = is_enforced && unmatched.effect != SelectionRisk::Harmless;
             // A comparison hides the finding if it is old or follows an accepted move, but a plain run still fails.
-            if !is_finding || (unmatched.effect == Effect::MisreadsClients && lookup.options().has_base) {
+            if !is_finding
+                || (unmatched.effect == SelectionRisk::MisreadsClients && lookup.options().has_base)
+            {
                 warnings.push(layer.error(unmatched.at, unmatched.message.clone()).to_string());
             }
             if is_finding {
@@ -144,7 +146,7 @@ fn unused_client_from<'a>(layer: &'a Layer, inventory: &Inventory) -> Option<Unm
             escaped(&from.file.value),
             escaped(&from.key.value)
         ),
-        effect: Effect::MisreadsClients,
+        effect: SelectionRisk::MisreadsClients,
     })
 }
 
@@ -249,7 +251,8 @@ fn add_finding(
     let listed = tasks.with_ids().rfind(|(_, task)| task.input.shown == input.shown);
     let id = listed.map_or(tasks.next_id(), |(id, _)| id);
 
-    let variant = if unmatched.effect == Effect::MissesClients { Variant::Selection } else { Variant::Block };
+    let variant =
+        if unmatched.effect == SelectionRisk::MissesClients { Variant::Selection } else { Variant::Block };
     let details = Details { variant: Some(variant), ..Details::new([(Argument::Fault, unmatched.message)]) };
     let mut finding = Finding {
         // Baselines tell the findings of one file apart by their keys.

@@ -15,7 +15,7 @@ pub(crate) const MANUAL_ACK_MODES: [&str; 2] = ["manual", "manualimmediate"];
 /// A change after which an application loses or repeats records, or stops, unless its user takes a further step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Effect {
+pub(crate) enum RiskyChange {
     AutoCommitOff,
     /// Spring's container or the binder leaves it to the listeners to acknowledge.
     ManualAckMode,
@@ -38,7 +38,7 @@ pub(crate) enum Effect {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Correction {
     /// The effect, if the client does not have this value yet.
-    pub(crate) effect: Effect,
+    pub(crate) effect: RiskyChange,
     /// The key with any prefix, or the name of a framework's property.
     pub(crate) key: String,
     /// The new value, or `None` if the user chooses it or it is only known at run time. It is never printed.
@@ -61,7 +61,7 @@ pub(crate) enum Receiver {
 
 impl Correction {
     pub(crate) const IGNORED_SETTINGS: Self = Self {
-        effect: Effect::IgnoredSettings,
+        effect: RiskyChange::IgnoredSettings,
         key: String::new(),
         value: None,
         receiver: Receiver::Own,
@@ -93,7 +93,7 @@ impl Correction {
 
     /// Returns the group that the client will join, if the correction changes it and the new name is known.
     pub(crate) fn new_group(&self) -> Option<String> {
-        if !matches!(self.effect, Effect::NewGroupId | Effect::NewApplicationId) {
+        if !matches!(self.effect, RiskyChange::NewGroupId | RiskyChange::NewApplicationId) {
             return None;
         }
         let name = self.value.as_deref()?;
@@ -103,7 +103,7 @@ impl Correction {
 
 /// Returns the effect that a setting has on a client without it. Libraries and frameworks spell a key in different
 /// ways, so only its letters count.
-fn possible_effect(key: &str, value: Option<&str>) -> Option<Effect> {
+fn possible_effect(key: &str, value: Option<&str>) -> Option<RiskyChange> {
     let letters = |text: &str| text.replace(|char: char| !char.is_ascii_alphanumeric(), "").to_lowercase();
     let name = letters(key);
     let is_named = |endings: &[&str]| endings.iter().any(|ending| name.ends_with(ending));
@@ -113,29 +113,30 @@ fn possible_effect(key: &str, value: Option<&str>) -> Option<Effect> {
         return None;
     }
     if is_named(&["enableautocommit"]) {
-        return may_be(&["false", "0"]).then_some(Effect::AutoCommitOff);
+        return may_be(&["false", "0"]).then_some(RiskyChange::AutoCommitOff);
     }
     if is_named(&["ackmode"]) {
-        return may_be(&MANUAL_ACK_MODES).then_some(Effect::ManualAckMode);
+        return may_be(&MANUAL_ACK_MODES).then_some(RiskyChange::ManualAckMode);
     }
     // The binder's switch from before it had an ack mode.
     if is_named(&["autocommitoffset"]) {
-        return may_be(&["false"]).then_some(Effect::ManualAckMode);
+        return may_be(&["false"]).then_some(RiskyChange::ManualAckMode);
     }
     if is_named(&["transactionalid", "transactionidprefix"]) {
-        return Some(Effect::TransactionalId);
+        return Some(RiskyChange::TransactionalId);
     }
     if is_named(&["processingguarantee"]) {
-        return may_be(&["exactlyonce", "exactlyoncebeta", "exactlyoncev2"]).then_some(Effect::ExactlyOnce);
+        return may_be(&["exactlyonce", "exactlyoncebeta", "exactlyoncev2"])
+            .then_some(RiskyChange::ExactlyOnce);
     }
     if is_named(&["maxinflightrequestsperconnection", "maxinflight"]) {
         let requests = Value::Number(value?.parse().ok()?);
         let is_too_high = rules_out_idempotence(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, &requests)?;
-        return is_too_high.then_some(Effect::TooManyInFlight);
+        return is_too_high.then_some(RiskyChange::TooManyInFlight);
     }
     // A binding calls its group `group`.
     if is_named(&["groupid"]) || key.rsplit('.').next() == Some("group") || key == CONNECTOR_NAME {
-        return Some(Effect::NewGroupId);
+        return Some(RiskyChange::NewGroupId);
     }
-    is_named(&["applicationid"]).then_some(Effect::NewApplicationId)
+    is_named(&["applicationid"]).then_some(RiskyChange::NewApplicationId)
 }

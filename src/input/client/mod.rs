@@ -41,7 +41,7 @@ pub(crate) use self::facts::{ApplicationFacts, DeploymentFacts};
 pub(crate) use self::facts::{CodeFacts, CommitFacts};
 pub(crate) use call::ConstructionCall;
 pub(crate) use caveat::{Caveat, CaveatEffect};
-pub(crate) use correction::{Correction, Effect, MANUAL_ACK_MODES, Receiver};
+pub(crate) use correction::{Correction, MANUAL_ACK_MODES, Receiver, RiskyChange};
 pub(crate) use declared::{
     DeclaredClient, DeclaredFile, DeclaredInstance, VaryingKey, describe_declared_environments,
 };

@@ -2,7 +2,7 @@
 
 use super::{
     ir::LanguageSpec,
-    target::{ClientTarget, Configuration, Effect, ImpliedSettings, Lifecycle},
+    target::{ClientTarget, Configuration, ImpliedSettings, Lifecycle, MethodEffect},
 };
 use crate::{
     base::version::Version,
@@ -154,7 +154,11 @@ impl ClientTarget {
         Self { implied_release: Some(Version::named(release)), ..self }
     }
 
-    const fn with_methods(self, lifecycle: Lifecycle, methods: &'static [(&'static str, Effect)]) -> Self {
+    const fn with_methods(
+        self,
+        lifecycle: Lifecycle,
+        methods: &'static [(&'static str, MethodEffect)],
+    ) -> Self {
         Self { lifecycle, methods, ..self }
     }
 
@@ -364,63 +368,63 @@ const TARGETS: &[ClientTarget] = &[
         .for_release("0.11.0.2"),
 ];
 
-const SPRING_METHODS: &[(&str, Effect)] = &[
-    ("setTransactionIdPrefix", Effect::Set("transactional.id")),
-    ("setBootstrapServersSupplier", Effect::Supply("bootstrap.servers")),
-    ("setKeySerializer", Effect::Supply("key.serializer")),
-    ("setKeySerializerSupplier", Effect::Supply("key.serializer")),
-    ("setValueSerializer", Effect::Supply("value.serializer")),
-    ("setValueSerializerSupplier", Effect::Supply("value.serializer")),
-    ("setKeyDeserializer", Effect::Supply("key.deserializer")),
-    ("setKeyDeserializerSupplier", Effect::Supply("key.deserializer")),
-    ("setValueDeserializer", Effect::Supply("value.deserializer")),
-    ("setValueDeserializerSupplier", Effect::Supply("value.deserializer")),
-    ("updateConfigs", Effect::Merge),
-    ("removeConfig", Effect::Remove),
-    ("getConfigurationProperties", Effect::Read),
-    ("configurationProperties", Effect::Read),
+const SPRING_METHODS: &[(&str, MethodEffect)] = &[
+    ("setTransactionIdPrefix", MethodEffect::Set("transactional.id")),
+    ("setBootstrapServersSupplier", MethodEffect::Supply("bootstrap.servers")),
+    ("setKeySerializer", MethodEffect::Supply("key.serializer")),
+    ("setKeySerializerSupplier", MethodEffect::Supply("key.serializer")),
+    ("setValueSerializer", MethodEffect::Supply("value.serializer")),
+    ("setValueSerializerSupplier", MethodEffect::Supply("value.serializer")),
+    ("setKeyDeserializer", MethodEffect::Supply("key.deserializer")),
+    ("setKeyDeserializerSupplier", MethodEffect::Supply("key.deserializer")),
+    ("setValueDeserializer", MethodEffect::Supply("value.deserializer")),
+    ("setValueDeserializerSupplier", MethodEffect::Supply("value.deserializer")),
+    ("updateConfigs", MethodEffect::Merge),
+    ("removeConfig", MethodEffect::Remove),
+    ("getConfigurationProperties", MethodEffect::Read),
+    ("configurationProperties", MethodEffect::Read),
 ];
 
-const REACTOR_METHODS: &[(&str, Effect)] = &[
-    ("producerProperty", Effect::Put),
-    ("consumerProperty", Effect::Put),
-    ("producerProperties", Effect::Read),
-    ("consumerProperties", Effect::Read),
-    ("withKeySerializer", Effect::Supply("key.serializer")),
-    ("withValueSerializer", Effect::Supply("value.serializer")),
-    ("withKeyDeserializer", Effect::Supply("key.deserializer")),
-    ("withValueDeserializer", Effect::Supply("value.deserializer")),
+const REACTOR_METHODS: &[(&str, MethodEffect)] = &[
+    ("producerProperty", MethodEffect::Put),
+    ("consumerProperty", MethodEffect::Put),
+    ("producerProperties", MethodEffect::Read),
+    ("consumerProperties", MethodEffect::Read),
+    ("withKeySerializer", MethodEffect::Supply("key.serializer")),
+    ("withValueSerializer", MethodEffect::Supply("value.serializer")),
+    ("withKeyDeserializer", MethodEffect::Supply("key.deserializer")),
+    ("withValueDeserializer", MethodEffect::Supply("value.deserializer")),
 ];
 
-const SETTINGS_METHODS: &[(&str, Effect)] = &[
-    ("withAcks", Effect::Set("acks")),
-    ("withAllowAutoCreateTopics", Effect::Set("allow.auto.create.topics")),
-    ("withAutoCommitInterval", Effect::Set("auto.commit.interval.ms")),
-    ("withAutoOffsetReset", Effect::Set("auto.offset.reset")),
-    ("withBatchSize", Effect::Set("batch.size")),
-    ("withBootstrapServers", Effect::Set("bootstrap.servers")),
-    ("withClientId", Effect::Set("client.id")),
-    ("withClientRack", Effect::Set("client.rack")),
-    ("withDefaultApiTimeout", Effect::Set("default.api.timeout.ms")),
-    ("withDeliveryTimeout", Effect::Set("delivery.timeout.ms")),
-    ("withEnableAutoCommit", Effect::Set("enable.auto.commit")),
-    ("withEnableIdempotence", Effect::Set("enable.idempotence")),
-    ("withGroupId", Effect::Set("group.id")),
-    ("withGroupInstanceId", Effect::Set("group.instance.id")),
-    ("withHeartbeatInterval", Effect::Set("heartbeat.interval.ms")),
-    ("withIsolationLevel", Effect::Set("isolation.level")),
-    ("withLinger", Effect::Set("linger.ms")),
-    ("withMaxInFlightRequestsPerConnection", Effect::Set("max.in.flight.requests.per.connection")),
-    ("withMaxPollInterval", Effect::Set("max.poll.interval.ms")),
-    ("withMaxPollRecords", Effect::Set("max.poll.records")),
-    ("withRequestTimeout", Effect::Set("request.timeout.ms")),
-    ("withRetries", Effect::Set("retries")),
-    ("withSessionTimeout", Effect::Set("session.timeout.ms")),
-    ("withProperty", Effect::Put),
-    ("withProperties", Effect::Merge),
-    ("withCredentials", Effect::Open),
-    ("withEnrichAsync", Effect::Open),
-    ("withEnrichCompletionStage", Effect::Open),
+const SETTINGS_METHODS: &[(&str, MethodEffect)] = &[
+    ("withAcks", MethodEffect::Set("acks")),
+    ("withAllowAutoCreateTopics", MethodEffect::Set("allow.auto.create.topics")),
+    ("withAutoCommitInterval", MethodEffect::Set("auto.commit.interval.ms")),
+    ("withAutoOffsetReset", MethodEffect::Set("auto.offset.reset")),
+    ("withBatchSize", MethodEffect::Set("batch.size")),
+    ("withBootstrapServers", MethodEffect::Set("bootstrap.servers")),
+    ("withClientId", MethodEffect::Set("client.id")),
+    ("withClientRack", MethodEffect::Set("client.rack")),
+    ("withDefaultApiTimeout", MethodEffect::Set("default.api.timeout.ms")),
+    ("withDeliveryTimeout", MethodEffect::Set("delivery.timeout.ms")),
+    ("withEnableAutoCommit", MethodEffect::Set("enable.auto.commit")),
+    ("withEnableIdempotence", MethodEffect::Set("enable.idempotence")),
+    ("withGroupId", MethodEffect::Set("group.id")),
+    ("withGroupInstanceId", MethodEffect::Set("group.instance.id")),
+    ("withHeartbeatInterval", MethodEffect::Set("heartbeat.interval.ms")),
+    ("withIsolationLevel", MethodEffect::Set("isolation.level")),
+    ("withLinger", MethodEffect::Set("linger.ms")),
+    ("withMaxInFlightRequestsPerConnection", MethodEffect::Set("max.in.flight.requests.per.connection")),
+    ("withMaxPollInterval", MethodEffect::Set("max.poll.interval.ms")),
+    ("withMaxPollRecords", MethodEffect::Set("max.poll.records")),
+    ("withRequestTimeout", MethodEffect::Set("request.timeout.ms")),
+    ("withRetries", MethodEffect::Set("retries")),
+    ("withSessionTimeout", MethodEffect::Set("session.timeout.ms")),
+    ("withProperty", MethodEffect::Put),
+    ("withProperties", MethodEffect::Merge),
+    ("withCredentials", MethodEffect::Open),
+    ("withEnrichAsync", MethodEffect::Open),
+    ("withEnrichCompletionStage", MethodEffect::Open),
 ];
 
 pub(super) const FS2_CONSTANTS: &[(&str, &str)] = &[
@@ -434,19 +438,19 @@ pub(super) const FS2_CONSTANTS: &[(&str, &str)] = &[
     ("IsolationLevel.ReadUncommitted", "read_uncommitted"),
 ];
 
-const SPARK_METHODS: &[(&str, Effect)] = &[
-    ("option", Effect::Put),
-    ("options", Effect::Merge),
-    ("load", Effect::Build),
-    ("start", Effect::Build),
-    ("save", Effect::Build),
+const SPARK_METHODS: &[(&str, MethodEffect)] = &[
+    ("option", MethodEffect::Put),
+    ("options", MethodEffect::Merge),
+    ("load", MethodEffect::Build),
+    ("start", MethodEffect::Build),
+    ("save", MethodEffect::Build),
 ];
 
-const FLINK_METHODS: &[(&str, Effect)] = &[
-    ("setBootstrapServers", Effect::Set("bootstrap.servers")),
-    ("setGroupId", Effect::Set("group.id")),
-    ("setProperty", Effect::Put),
-    ("setProperties", Effect::Merge),
-    ("setKafkaProducerConfig", Effect::Merge),
-    ("build", Effect::Build),
+const FLINK_METHODS: &[(&str, MethodEffect)] = &[
+    ("setBootstrapServers", MethodEffect::Set("bootstrap.servers")),
+    ("setGroupId", MethodEffect::Set("group.id")),
+    ("setProperty", MethodEffect::Put),
+    ("setProperties", MethodEffect::Merge),
+    ("setKafkaProducerConfig", MethodEffect::Merge),
+    ("build", MethodEffect::Build),
 ];

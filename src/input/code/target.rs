@@ -27,7 +27,7 @@ pub(crate) struct ClientTarget {
     pub lifecycle: Lifecycle,
     /// The methods of the constructed object that change its configuration. Other method calls are recorded
     /// as options.
-    pub methods: &'static [(&'static str, Effect)],
+    pub methods: &'static [(&'static str, MethodEffect)],
     /// The zero-argument methods that return this builder from an object of any type. A common name is paired
     /// with a package that the file must import.
     pub accessors: &'static [(&'static str, Option<&'static str>)],
@@ -168,7 +168,7 @@ pub(crate) enum Lifecycle {
     Immediate,
     /// The result can be changed until the evaluated code ends.
     Factory,
-    /// The result can be changed until a method with [`Effect::Build`] is called.
+    /// The result can be changed until a method with [`MethodEffect::Build`] is called.
     Builder,
     /// Each method returns a modified copy. Only the copies that are passed on are checked.
     Immutable,
@@ -176,7 +176,7 @@ pub(crate) enum Lifecycle {
 
 /// The effect of a factory or builder method on the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Effect {
+pub(crate) enum MethodEffect {
     /// Sets this key to the argument.
     Set(&'static str),
     /// Overrides the given key with the object passed as the argument.

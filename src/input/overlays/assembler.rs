@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    change::Change,
+    change::OverlayChange,
     changes::changes_of,
     chart::{chart_of_values, sources_below},
     graph::Overlay,
@@ -108,7 +108,7 @@ fn clients_in(source: &Source) -> Vec<LayeredClient> {
 
 /// Whether a patch only changes settings that the clients in its target already have. Such a patch cannot add a
 /// client.
-fn edits_only_listed_clients(change: &Change, files: &Files) -> bool {
+fn edits_only_listed_clients(change: &OverlayChange, files: &Files) -> bool {
     let [(at, _)] = &change.places[..] else { return false };
     if change.is_opaque
         || change.noun != "patch"
@@ -173,7 +173,7 @@ fn add_template(path: &Path, files: &Files, assembly: &mut Assembly) {
 }
 
 /// Returns the gap for a change to client settings. It fails a requirement only if a guarantee may change.
-fn change_gap(change: &Change) -> Option<Gap> {
+fn change_gap(change: &OverlayChange) -> Option<Gap> {
     if !change.is_near_client {
         return None;
     }
@@ -192,7 +192,7 @@ fn change_gap(change: &Change) -> Option<Gap> {
 }
 
 /// Returns a client key that a change touches. Other programs also have names such as `batch-size`.
-fn tuned_key(change: &Change) -> Option<KeyId> {
+fn tuned_key(change: &OverlayChange) -> Option<KeyId> {
     let names_client = mentions(&change.at.source.text(change.at.span), "kafka producer consumer");
     let mut names = change
         .names
@@ -250,7 +250,7 @@ fn mark_values_worker(client: &mut LayeredClient, files: &Files) -> bool {
     true
 }
 
-fn apply(change: &Change, client: &mut LayeredClient) {
+fn apply(change: &OverlayChange, client: &mut LayeredClient) {
     if is_within(client, &change.at) {
         if client.deployment.module.is_none() && client.embedded_file().is_none() && !change.places.is_empty()
         {
@@ -353,7 +353,7 @@ fn is_within(client: &LayeredClient, place: &FileSpan) -> bool {
 }
 
 /// Whether the value of a setting refers to a variable that `change` touches.
-fn reads_variable(setting: &LayerSetting, change: &Change) -> bool {
+fn reads_variable(setting: &LayerSetting, change: &OverlayChange) -> bool {
     let Some(at) = setting.location() else { return false };
     let via = at.via.as_ref().map_or_default(|via| via.source.text(via.span));
     let text = format!("{} {via}", at.source().text(at.value_span));

@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// Something that is applied over other files during rendering.
-pub(super) struct Change {
+pub(super) struct OverlayChange {
     pub(super) at: FileSpan,
     /// Its description, such as `patch`.
     pub(super) noun: &'static str,
@@ -29,7 +29,7 @@ pub(super) struct Change {
     pub(super) digest: u16,
 }
 
-impl Change {
+impl OverlayChange {
     /// Whether it may select another release of an image or an operator's workload.
     pub(super) fn may_change_release(&self) -> bool {
         let has = |name: &str| self.names.contains(name);

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    change::{Change, names_client, place, text_of},
+    change::{OverlayChange, names_client, place, text_of},
     chart::{chart_of_values, documents},
     digest::{digest, flatten},
     edits::{Edit, Touched, is_pattern},
@@ -31,11 +31,11 @@ const IMAGE_CHANGE: &str = "new image";
 
 /// The changes that each file holds or receives, by the file's name.
 #[derive(Default)]
-struct ChangeIndex(HashMap<String, Vec<Arc<Change>>>);
+struct ChangeIndex(HashMap<String, Vec<Arc<OverlayChange>>>);
 
 /// Returns the changes that a file holds or receives.
-pub(super) fn changes_of(file: &Path, files: &Files) -> Vec<Arc<Change>> {
-    struct ValuesChanges(Vec<Arc<Change>>);
+pub(super) fn changes_of(file: &Path, files: &Files) -> Vec<Arc<OverlayChange>> {
+    struct ValuesChanges(Vec<Arc<OverlayChange>>);
     if let Some(chart) = chart_of_values(file, files) {
         return files.cached(chart, || ValuesChanges(values_changes(chart, files))).0.clone();
     }
@@ -321,7 +321,7 @@ impl Step {
         has_kind && (name.is_empty() || is_pattern(name) || name.contains(resource.tree.name()))
     }
 
-    fn change(&self, resources: &[&Resource], all_steps: &[Arc<Vec<Self>>]) -> Change {
+    fn change(&self, resources: &[&Resource], all_steps: &[Arc<Vec<Self>>]) -> OverlayChange {
         let mut selected: Vec<&Resource> =
             resources.iter().copied().filter(|resource| self.may_select(resource)).collect();
         let is_named =
@@ -372,7 +372,7 @@ impl Step {
         }
 
         let digest = digest(self.values(resources), is_opaque || self.node.get("targets").is_some());
-        Change {
+        OverlayChange {
             at: self.at.clone(),
             noun: self.noun,
             names: touched.0,

@@ -15,7 +15,7 @@ use crate::{
         assembly::Files,
         frameworks::config_source::is_yaml,
         search::{
-            Evidence, Line, Outline, Subject, guarantee_key, has_client_settings, mentions, without_comments,
+            Line, Outline, Sign, Subject, guarantee_key, has_client_settings, mentions, without_comments,
             words,
         },
     },
@@ -66,9 +66,9 @@ const INDIRECT_OVERRIDES: &[&str] = &[
     "valuesfrom",
 ];
 
-/// Replaces the evidence in each resource that may contain or change a client with one piece for that resource.
+/// Replaces the signs in each resource that may contain or change a client with one sign for that resource.
 /// The clients of known tools stay, and their settings are ignored.
-pub(crate) fn find_overrides(source: &Source, evidence: &mut Vec<Evidence>, files: &Files) {
+pub(crate) fn find_overrides(source: &Source, signs: &mut Vec<Sign>, files: &Files) {
     if !RESOURCES.iter().any(|(_, group, ..)| source.contains_any(&[group]))
         || source.contains_any(&["openAPIV3Schema"])
     {
@@ -80,10 +80,10 @@ pub(crate) fn find_overrides(source: &Source, evidence: &mut Vec<Evidence>, file
     let mut overrides = Vec::new();
     for resource in outline.lines.chunk_by(|a, b| a.document == b.document) {
         let Some((tool, command)) = tool_and_command(resource) else { continue };
-        let Some(line) = find_client_override(resource, evidence, source, files) else { continue };
+        let Some(line) = find_client_override(resource, signs, source, files) else { continue };
 
         let subject = Subject::Override { tool, command };
-        let piece = Evidence { span: line.first_word(), subject, role: None, section: Arc::default() };
+        let piece = Sign { span: line.first_word(), subject, role: None, section: Arc::default() };
         overrides.push((resource_span(resource), piece));
     }
 
@@ -91,8 +91,8 @@ pub(crate) fn find_overrides(source: &Source, evidence: &mut Vec<Evidence>, file
         let next = overrides.partition_point(|(whole, _)| whole.end <= offset);
         overrides.get(next).is_some_and(|(whole, _)| whole.start <= offset)
     };
-    evidence.retain(|piece| is_known_tool(piece) || !is_in_overriding_resource(piece.span.start));
-    evidence.extend(overrides.into_iter().map(|(_, piece)| piece));
+    signs.retain(|piece| is_known_tool(piece) || !is_in_overriding_resource(piece.span.start));
+    signs.extend(overrides.into_iter().map(|(_, piece)| piece));
 }
 
 /// Returns the tool and the command that [`RESOURCES`] lists for a resource.
@@ -105,17 +105,17 @@ fn tool_and_command(resource: &[Line<'_>]) -> Option<(&'static str, &'static str
     Some((tool, command))
 }
 
-/// Returns the first line of a resource's values or patches that has evidence of a client, or else the first
+/// Returns the first line of a resource's values or patches that has a sign of a client, or else the first
 /// that may change a deployed client indirectly.
 fn find_client_override<'a, 't>(
     resource: &'a [Line<'t>],
-    evidence: &[Evidence],
+    signs: &[Sign],
     source: &Source,
     files: &Files,
 ) -> Option<&'a Line<'t>> {
     let evidence_in = |span: Span| {
-        let first = evidence.partition_point(|piece| piece.span.start < span.start);
-        evidence[first..].iter().take_while(move |piece| piece.span.start < span.end)
+        let first = signs.partition_point(|piece| piece.span.start < span.start);
+        signs[first..].iter().take_while(move |piece| piece.span.start < span.end)
     };
 
     let has_known_tool = evidence_in(resource_span(resource)).any(is_known_tool);
@@ -135,7 +135,7 @@ fn resource_span(resource: &[Line<'_>]) -> Span {
     resource[0].span.cover(resource[resource.len() - 1].span)
 }
 
-fn is_known_tool(piece: &Evidence) -> bool {
+fn is_known_tool(piece: &Sign) -> bool {
     matches!(piece.subject, Subject::Tool(_))
 }
 

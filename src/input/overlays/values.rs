@@ -8,7 +8,7 @@ use std::{
 
 use super::{
     actions::actions,
-    change::{Change, names_client, place, text_of},
+    change::{OverlayChange, names_client, place, text_of},
     chart::{MANIFEST, OWN_VALUES, charts_around, first_document, is_standard_entry, override_files},
     dependencies::chart_copies,
     digest::{digest, flatten},
@@ -32,7 +32,7 @@ use crate::{
 };
 
 /// Returns a change for each top-level key that a values file or a parent chart sets over a chart's own values.
-pub(super) fn values_changes(chart: &Path, files: &Files) -> Vec<Arc<Change>> {
+pub(super) fn values_changes(chart: &Path, files: &Files) -> Vec<Arc<OverlayChange>> {
     let own_path = chart.join(OWN_VALUES);
     let parent = charts_around(&own_path, files).nth(1).into_iter();
     let inherited =
@@ -55,7 +55,7 @@ pub(super) fn values_changes(chart: &Path, files: &Files) -> Vec<Arc<Change>> {
 
 /// Returns the changes of a YAML file that looks like values for a chart, but is not rendered with it. Those that
 /// cannot concern a client may be left out.
-pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<Change> {
+pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<OverlayChange> {
     // Finding the charts lists the whole project, so other kinds of YAML are ruled out first.
     let is_other_tool = file_name(path).split(['-', '.']).any(|word| word == "compose")
         || path.iter().any(|name| name == "group_vars" || name == "host_vars");
@@ -193,7 +193,7 @@ impl ChartValues {
         self.deciding.get_or_init(|| deciding_paths(&self.templates))
     }
 
-    fn changes(&self, source: &Source, values: &Tree) -> Vec<Change> {
+    fn changes(&self, source: &Source, values: &Tree) -> Vec<OverlayChange> {
         let change = |(key, value): &(Arc<Tree>, Arc<Tree>)| {
             let mut touched = Touched::default();
             let old = self.defaults.get(&key.text);
@@ -210,7 +210,7 @@ impl ChartValues {
             let is_opaque = decides_unnamed_key || adds_connector;
 
             let old = Vec::from_iter(old.map(|old| place(&self.source, old.span())));
-            Some(Change {
+            Some(OverlayChange {
                 at: place(source, key.span().cover(value.span())),
                 noun: "values override",
                 is_near_client: adds_connector

@@ -11,7 +11,7 @@ use crate::{
     input::{
         assembly::Files,
         layout::is_source_code,
-        search::{Evidence, Section, Subject},
+        search::{Section, Sign, Subject},
     },
     kafka::key,
 };
@@ -74,13 +74,13 @@ impl OwnedLine {
     }
 
     /// Returns a line that was found by its own words.
-    pub(crate) fn of(evidence: &Evidence, source: &Source, files: &Files) -> Self {
-        let line = Self::of_read_name(source, evidence.span, &evidence.section, files);
-        let Subject::Setting { key, spelling, weakening, .. } = &evidence.subject else {
+    pub(crate) fn of(sign: &Sign, source: &Source, files: &Files) -> Self {
+        let line = Self::of_read_name(source, sign.span, &sign.section, files);
+        let Subject::Setting { key, spelling, weakening, .. } = &sign.subject else {
             return Self { readers: Readers::Nobody, ..line };
         };
 
-        let readers = if source.text(evidence.span).starts_with("CONNECT_") {
+        let readers = if source.text(sign.span).starts_with("CONNECT_") {
             Readers::Nobody
         } else if spelling.is_of_framework() {
             Readers::Framework

@@ -19,7 +19,7 @@ use crate::{
         overlays::{find_overrides, touched_names},
         reader::is_read_as_code,
         search::{
-            Assignment, AssignmentSearch, Evidence, SETTERS, SearchScope, is_documentation, is_searched,
+            Assignment, AssignmentSearch, SETTERS, SearchScope, Sign, is_documentation, is_searched,
             is_worth_searching, search, squash,
         },
     },
@@ -29,8 +29,8 @@ use crate::{
 const LAUNCHERS: [&str; 7] =
     ["awscdk", "aws_cdk", "pulumi", "kubernetes", "k8s.io", "ProcessBuilder", "subprocess"];
 
-/// Returns the evidence in a file. Tests, documentation and copies of a library have none.
-pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> {
+/// Returns the signs in a file. Tests, documentation and copies of a library have none.
+pub(crate) fn signs_in(source: &Source, files: &Files) -> Arc<Vec<Sign>> {
     if !is_worth_searching(source.file_name(), source.bytes()) {
         return Arc::default();
     }
@@ -38,15 +38,15 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
     let path = files.path(source);
     files.cached(&path, || {
         let Some(relative) = searched_path(&path, files) else { return Vec::new() };
-        let mut evidence = search_once(source, &slash_path(relative), &files.project().checked_keys(&path));
-        find_overrides(source, &mut evidence, files);
-        evidence
+        let mut signs = search_once(source, &slash_path(relative), &files.project().checked_keys(&path));
+        find_overrides(source, &mut signs, files);
+        signs
     })
 }
 
 /// Searches a file, unless an earlier pass did so with the same path in the project and the same checked keys.
-fn search_once(source: &Source, path: &str, keys: &[&'static str]) -> Vec<Evidence> {
-    struct Searched(Vec<Evidence>);
+fn search_once(source: &Source, path: &str, keys: &[&'static str]) -> Vec<Sign> {
+    struct Searched(Vec<Sign>);
     let scope =
         if is_read_as_code(source.file_name()) { SearchScope::BesideCodeReader } else { SearchScope::Whole };
     let arguments = format!("{path} {keys:?}");

@@ -1,6 +1,6 @@
 //! Removes the comments from a text of any syntax.
 //!
-//! A marker that may have another meaning is not treated as a comment, because that would hide evidence.
+//! A marker that may have another meaning is not treated as a comment, because that would hide signs.
 
 use memchr::memmem;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{
     names::{mentions, words},
     outline::Outline,
-    types::{Evidence, Subject},
+    types::{Sign, Subject},
 };
 use crate::base::source::Span;
 
@@ -22,7 +22,7 @@ pub(crate) fn is_camel_component(dependency: &str) -> bool {
 
 /// Returns Camel's component, or else the first dependency that has Kafka in its name. `original` is the text with its
 /// comments.
-pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<Evidence> {
+pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<Sign> {
     let dependencies = outline.lines.iter().enumerate().filter_map(|(index, line)| {
         let is_library = |word: &&str| {
             mentions(word, "kafka sarama franzgo") && *word != "Kafka" && !mentions(word, WITHOUT_CLIENTS)
@@ -38,10 +38,9 @@ pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<
         let start = line.span.start + line.code.rfind(name)?;
         let span = Span::new(start, start + name.len());
         let subject = Subject::Dependency(name.into());
-        (!is_other).then(|| Evidence { span, subject, role: None, section: Arc::default() })
+        (!is_other).then(|| Sign { span, subject, role: None, section: Arc::default() })
     });
 
-    dependencies.min_by_key(
-        |evidence| !matches!(&evidence.subject, Subject::Dependency(name) if is_camel_component(name)),
-    )
+    dependencies
+        .min_by_key(|sign| !matches!(&sign.subject, Subject::Dependency(name) if is_camel_component(name)))
 }

@@ -1,9 +1,9 @@
-//! Searches any text file for evidence of Kafka clients, without knowing its format.
+//! Searches any text file for signs of Kafka clients, without knowing its format.
 //!
 //! Readers never know every format and library, so a pass must not depend on them. This search uses only words,
-//! brackets and indentation. The engine then compares the evidence with the clients that the readers found.
+//! brackets and indentation. The engine then compares the signs with the clients that the readers found.
 //!
-//! A file's text goes in, and a list of `Evidence` comes out. Read `search` first: it removes the `comments`, builds the
+//! A file's text goes in, and a list of `Sign`s comes out. Read `search` first: it removes the `comments`, builds the
 //! `outline` of the lines, and runs the searches that apply to the file.
 //!
 //! | Module | Finds |
@@ -60,10 +60,10 @@ pub(crate) use self::{
     local_values::only_configures_tests,
     names::{guarantee_key, has_client_prefix, has_client_settings, mentions, squash, tuning_key, words},
     outline::{Line, Outline, Section},
-    scope::{is_documentation, is_searched, is_worth_searching, may_have_evidence},
+    scope::{is_documentation, is_searched, is_worth_searching, may_have_signs},
     search::{SearchScope, search},
     tools::is_not_a_client,
-    types::{Evidence, LibraryUse, Spelling, Subject},
+    types::{LibraryUse, Sign, Spelling, Subject},
     weak::{Weakening, literal, strong_value},
 };
 #[cfg(feature = "system")]

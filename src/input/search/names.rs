@@ -122,7 +122,7 @@ pub(crate) fn tuning_key(name: &str) -> Option<KeyId> {
 }
 
 /// Whether a fragment of YAML, or a single name, has the name of any setting of a client, a worker or a connector.
-/// Unlike evidence, the name needs no value, because a patch may remove or replace it.
+/// Unlike a sign, the name needs no value, because a patch may remove or replace it.
 pub(crate) fn has_client_settings(text: &str) -> bool {
     const NAMES: &str = "bootstrapservers connectorclass enableidempotence configoverrides";
     let has_any = |squashed: &str, parts: &str| parts.split(' ').any(|part| squashed.contains(part));

@@ -61,13 +61,13 @@ impl<'a> Line<'a> {
     }
 }
 
-/// The container, resource or document around a piece of evidence.
+/// The container, resource or document around a sign.
 #[derive(Default)]
 pub(crate) struct Section {
     pub(crate) span: Span,
     /// The key of the line that gives its image or kind.
     pub(crate) label: Option<Span>,
-    /// Its image, kind and name, and the keys above the evidence. They tell which service it belongs to.
+    /// Its image, kind and name, and the keys above the sign. They tell which service it belongs to.
     pub(crate) title: String,
     pub(crate) is_container: bool,
     /// Whether it is a container whose image is written out, rather than built here or filled in by a template.

@@ -1,4 +1,4 @@
-//! Decides which files are searched, and which kinds of evidence count in them.
+//! Decides which files are searched, and which kinds of sign count in them.
 
 use std::{path::Path, sync::LazyLock};
 
@@ -11,7 +11,7 @@ use crate::{
     input::layout::{FileType, is_source_code},
 };
 
-/// A file with neither one of these strings nor a `sed` command has no evidence.
+/// A file with neither one of these strings nor a `sed` command has no signs.
 /// Most lack their first letter, which may be a capital.
 const TRIGGERS: &str = "afka AFKA ootstrap.server ootstrap_server ootstrap-server ootstrapServer ootstrapserver \
     OOTSTRAP_SERVER OOTSTRAPSERVER broker.list dempotence DEMPOTENCE roducer RODUCER able.auto.commit \
@@ -62,18 +62,18 @@ pub(crate) fn is_documentation(path: &Path) -> bool {
     names.any(|name| is_listed(name, DOCUMENTATION_DIRECTORIES)) && !path.iter().any(|name| name == "src")
 }
 
-/// Whether a file may have evidence. This costs a small fraction of the search.
+/// Whether a file may have signs. This costs a small fraction of the search.
 pub(crate) fn is_worth_searching(name: &str, bytes: &[u8]) -> bool {
     !header(bytes).contains(&0) && (AUTOMATON.is_match(bytes) || name.contains("afka")) && is_searched(name)
 }
 
 /// Like [`is_worth_searching`], for a file as it is on disk. Decoding all of a binary file would take very long.
-pub(crate) fn may_have_evidence(name: &str, bytes: &[u8]) -> bool {
+pub(crate) fn may_have_signs(name: &str, bytes: &[u8]) -> bool {
     let start = decode(&bytes[..bytes.len().min(4 * HEADER_BYTES)]);
     !header(start.as_bytes()).contains(&0) && is_worth_searching(name, decode(bytes).as_bytes())
 }
 
-/// Returns the parts of a file that may have evidence, in order. In a large file that never mentions Kafka, a setting
+/// Returns the parts of a file that may have signs, in order. In a large file that never mentions Kafka, a setting
 /// only counts below a trigger such as `producer`, so only the text around each trigger is searched.
 pub(super) fn parts_to_search(name: &str, bytes: &[u8]) -> Vec<Span> {
     const LARGE: usize = 1 << 20;

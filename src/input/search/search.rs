@@ -11,7 +11,7 @@ use super::{
     settings::SettingSearch,
     signatures::find_tools,
     tools::{FRAMEWORK_CLIENTS, Tool},
-    types::{Evidence, Spelling, Subject},
+    types::{Sign, Spelling, Subject},
     uses::{find_uses, has_type},
 };
 use crate::{
@@ -37,7 +37,7 @@ pub(crate) enum SearchScope {
     OfClient,
 }
 
-/// Returns the evidence in a file, in order. `path` is its path in the project.
+/// Returns the signs in a file, in order. `path` is its path in the project.
 ///
 /// `other_keys` count like delivery settings, but only under a framework's prefix.
 pub(crate) fn search(
@@ -45,7 +45,7 @@ pub(crate) fn search(
     path: &str,
     scope: SearchScope,
     other_keys: &[&'static str],
-) -> Vec<Evidence> {
+) -> Vec<Sign> {
     let name = source.file_name();
     let bytes = source.bytes();
     if only_quotes_settings(bytes) {
@@ -54,8 +54,8 @@ pub(crate) fn search(
 
     let mut in_file = Vec::new();
     for part in parts_to_search(name, bytes) {
-        for evidence in search_part(name, &bytes[part.start..part.end], path, scope, other_keys) {
-            in_file.push(if part.start == 0 { evidence } else { evidence.shifted(part.start) });
+        for sign in search_part(name, &bytes[part.start..part.end], path, scope, other_keys) {
+            in_file.push(if part.start == 0 { sign } else { sign.shifted(part.start) });
         }
     }
     in_file
@@ -67,7 +67,7 @@ fn search_part(
     path: &str,
     scope: SearchScope,
     other_keys: &[&'static str],
-) -> Vec<Evidence> {
+) -> Vec<Sign> {
     let is_read_as_code = scope == SearchScope::BesideCodeReader;
     let mut text = without_comments(name, bytes);
     let is_build = is_module_file(name);
@@ -78,7 +78,7 @@ fn search_part(
     let mut in_part = if is_code && !is_build { find_uses(&text, extension) } else { Vec::new() };
     in_part.extend(FRAMEWORK_CLIENTS.iter().filter_map(|client| find_framework_client(client, &text)));
     if let Some(span) = find_endpoint_uri(text.as_bytes()) {
-        in_part.push(Evidence { span, subject: Subject::Endpoint, role: None, section: Arc::default() });
+        in_part.push(Sign { span, subject: Subject::Endpoint, role: None, section: Arc::default() });
     }
 
     if is_read_as_code
@@ -113,19 +113,19 @@ fn search_part(
     };
 
     // Keep the settings that neither a tool nor the reader of source code accounts for.
-    let is_in_tool = |evidence: &Evidence| {
-        let next = blocks.get(blocks.partition_point(|block| block.end <= evidence.span.start));
-        next.is_some_and(|block| block.start <= evidence.span.start)
+    let is_in_tool = |sign: &Sign| {
+        let next = blocks.get(blocks.partition_point(|block| block.end <= sign.span.start));
+        next.is_some_and(|block| block.start <= sign.span.start)
     };
-    let is_system_property = |evidence: &Evidence| {
-        matches!(evidence.subject, Subject::Setting { spelling: Spelling::Property, .. })
-            && text[..evidence.span.start].trim_end_matches('"').trim_end().ends_with(SYSTEM_PROPERTY)
+    let is_system_property = |sign: &Sign| {
+        matches!(sign.subject, Subject::Setting { spelling: Spelling::Property, .. })
+            && text[..sign.span.start].trim_end_matches('"').trim_end().ends_with(SYSTEM_PROPERTY)
     };
-    let is_unread = |evidence: &Evidence| {
+    let is_unread = |sign: &Sign| {
         !is_read_as_code
             || is_build
-            || matches!(evidence.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
-            || is_system_property(evidence)
+            || matches!(sign.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
+            || is_system_property(sign)
     };
     in_part.extend(settings.run().into_iter().filter(|setting| is_unread(setting) && !is_in_tool(setting)));
 
@@ -133,11 +133,11 @@ fn search_part(
     if is_build {
         in_part.extend(find_dependency(&outline, bytes));
     }
-    in_part.sort_by_key(|evidence| evidence.span);
+    in_part.sort_by_key(|sign| sign.span);
     in_part
 }
 
-fn find_framework_client(client: &'static Tool, text: &str) -> Option<Evidence> {
+fn find_framework_client(client: &'static Tool, text: &str) -> Option<Sign> {
     /// The type of each call's receiver costs a pass over the text, so any further call counts.
     const MAX_CALLS: usize = 64;
     if !text.contains(client.marker) {
@@ -149,5 +149,5 @@ fn find_framework_client(client: &'static Tool, text: &str) -> Option<Evidence> 
         !word.starts_with('.') || *count >= MAX_CALLS || has_type(text, *at, client.marker)
     })?;
     let span = Span::new(start, start + word.len());
-    Some(Evidence { span, subject: Subject::Tool(client), role: client.role, section: Arc::default() })
+    Some(Sign { span, subject: Subject::Tool(client), role: client.role, section: Arc::default() })
 }

@@ -13,7 +13,7 @@ use super::{
     occurrence::{Name, Usage, for_each_name, is_usual_value},
     outline::{Outline, Section},
     tools::is_not_a_client,
-    types::{Evidence, Spelling, Subject},
+    types::{Sign, Spelling, Subject},
     weak::Weakening,
 };
 use crate::{
@@ -34,7 +34,7 @@ const CLIENT_WORDS: &str =
     "client consumer listener producer publisher reader receiver sender subscriber writer";
 /// The words that may directly precede a producer's `retries`. Elsewhere it is usually the application's own option.
 const BEFORE_RETRIES: &str = "config configuration kafka override producer properties props";
-/// The endings of the names that are evidence, apart from settings and addresses.
+/// The endings of the names that are signs, apart from settings and addresses.
 const OTHER_ENDINGS: [&str; 4] = ["connectorclass", "definition", "destination", "readuncommitted"];
 const DATABASES: &str = "database datasource hibernate hikari jdbc";
 /// Other libraries that have keys such as `idempotence` and `max-open-requests`.
@@ -57,15 +57,14 @@ pub(super) struct SettingSearch<'a> {
 }
 
 impl SettingSearch<'_> {
-    pub(super) fn run(&self) -> Vec<Evidence> {
+    pub(super) fn run(&self) -> Vec<Sign> {
         let mut candidates = Vec::new();
         let mut last_section = None::<(_, Arc<Section>)>;
         let mut groups_with_address = HashSet::new();
 
         for (index, line) in self.outline.lines.iter().enumerate() {
             let has_port = self.names_kafka && line.code.contains(":909");
-            let is_candidate =
-                |name: &str| self.may_be_evidence(name) || (has_port && mentions(name, "kafka"));
+            let is_candidate = |name: &str| self.may_be_sign(name) || (has_port && mentions(name, "kafka"));
             for_each_name(line.code, index, is_candidate, |name, offset| {
                 let usage = LazyCell::new(|| self.outline.usage(name));
                 let Some((subject, role, needs_address)) = self.classify(name, || usage.value()) else {
@@ -89,17 +88,17 @@ impl SettingSearch<'_> {
                 }
 
                 let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
-                let evidence = Evidence { span, subject, role, section: Arc::clone(section) };
-                candidates.push((evidence, needs_address.then_some(line.group)));
+                let sign = Sign { span, subject, role, section: Arc::clone(section) };
+                candidates.push((sign, needs_address.then_some(line.group)));
             });
         }
 
         candidates.retain(|(_, group)| group.is_none_or(|group| groups_with_address.contains(&group)));
-        candidates.into_iter().map(|(evidence, _)| evidence).collect()
+        candidates.into_iter().map(|(sign, _)| sign).collect()
     }
 
     /// Rules out most names by their endings, before anything around them is examined.
-    fn may_be_evidence(&self, name: &str) -> bool {
+    fn may_be_sign(&self, name: &str) -> bool {
         static ENDINGS: LazyLock<foldhash::HashMap<u16, Vec<&str>>> = LazyLock::new(|| {
             let others = [&KAFKA_ADDRESSES[..], &BROKER_ADDRESSES, &OTHER_ENDINGS].concat();
             let settings =
@@ -116,7 +115,7 @@ impl SettingSearch<'_> {
             || self.other_keys.iter().any(|key| strip_ending(name, last_word(key)).is_some())
     }
 
-    /// Returns what a name is evidence of, its role, and whether it only counts beside `bootstrap.servers`.
+    /// Returns what a name is a sign of, its role, and whether it only counts beside `bootstrap.servers`.
     fn classify<'v>(
         &self,
         name: &Name<'_>,

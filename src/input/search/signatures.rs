@@ -7,7 +7,7 @@ use super::{
     names::is_listed,
     outline::Outline,
     tools::Tool,
-    types::{Evidence, Subject},
+    types::{Sign, Subject},
 };
 use crate::base::source::Span;
 
@@ -17,8 +17,8 @@ const TYPE_KEYS: &str = "appender connector image kind log4j type";
 /// The number of words to compare for one line, including those of the enclosing lines.
 const MAX_WORDS: usize = 128;
 
-/// Returns the evidence for each tool and role in each document, and the blocks that configure those tools.
-pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, Vec<Span>) {
+/// Returns a sign for each tool and role in each document, and the blocks that configure those tools.
+pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Sign>, Vec<Span>) {
     let lowercase = text.to_ascii_lowercase();
     let has_words = |pattern: &str| {
         pattern
@@ -31,7 +31,7 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
         return (Vec::new(), Vec::new());
     }
 
-    let mut clients = Vec::<(usize, Span, Evidence)>::new();
+    let mut clients = Vec::<(usize, Span, Sign)>::new();
     let mut blocks = Vec::new();
     let mut disabled = Vec::new();
     // The words of the current line and of those that enclose it, each with the index of its line.
@@ -62,7 +62,7 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
         for (tool, block) in tools.iter().filter_map(|tool| Some((*tool, block(tool.pattern)?))) {
             blocks.push(block);
             let mut earlier = clients.iter().rev().take_while(|(document, ..)| *document == line.document);
-            let is_same = |other: &Evidence| {
+            let is_same = |other: &Sign| {
                 other.role == tool.role
                     && matches!(other.subject, Subject::Tool(other_tool) if other_tool.name == tool.name)
             };
@@ -72,7 +72,7 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
                 clients.push((
                     line.document,
                     block,
-                    Evidence { span, subject: Subject::Tool(tool), role: tool.role, section },
+                    Sign { span, subject: Subject::Tool(tool), role: tool.role, section },
                 ));
             }
         }
@@ -80,7 +80,7 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
 
     disabled.sort_unstable();
     clients.retain(|(_, block, _)| disabled.binary_search(block).is_err());
-    (clients.into_iter().map(|(.., evidence)| evidence).collect(), blocks)
+    (clients.into_iter().map(|(.., sign)| sign).collect(), blocks)
 }
 
 /// Returns the line on which `pattern` starts, if it ends at the word `from` of `path` or later.

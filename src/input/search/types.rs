@@ -1,4 +1,4 @@
-//! One piece of evidence.
+//! One sign of a client.
 
 use std::sync::Arc;
 
@@ -7,17 +7,17 @@ use crate::{base::source::Span, kafka::Role};
 
 /// A place in a file that suggests a Kafka client.
 #[derive(Clone)]
-pub(crate) struct Evidence {
+pub(crate) struct Sign {
     /// The name that was found. It never includes a value, which may be a secret.
     pub(crate) span: Span,
     pub(crate) subject: Subject,
-    /// The client's role, if the evidence shows it.
+    /// The client's role, if the sign shows it.
     pub(crate) role: Option<Role>,
     pub(crate) section: Arc<Section>,
 }
 
-impl Evidence {
-    /// Moves evidence from a part of a file that starts at `offset` to its place in the whole file.
+impl Sign {
+    /// Moves a sign from a part of a file that starts at `offset` to its place in the whole file.
     pub(super) fn shifted(self, offset: usize) -> Self {
         let shift = |span: Span| Span::new(span.start + offset, span.end + offset);
         let in_part = &*self.section;
@@ -101,7 +101,7 @@ pub(crate) struct LibraryUse {
     pub(crate) is_called: bool,
 }
 
-impl Evidence {
+impl Sign {
     /// Whether this is code that defines a Streams topology.
     pub(crate) fn is_topology(&self) -> bool {
         matches!(self.subject, Subject::Use(_)) && self.role == Some(Role::Streams)

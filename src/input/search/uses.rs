@@ -9,7 +9,7 @@ use super::{
     imports::{Import, find_imports, is_identifier_char},
     libraries::{Library, OTHER_KAFKA_PACKAGES, Support},
     names::{is_listed, mentions, squash},
-    types::{Evidence, LibraryUse, Subject},
+    types::{LibraryUse, Sign, Subject},
 };
 use crate::{base::source::Span, input::layout::split_words, kafka::Role};
 
@@ -46,7 +46,7 @@ struct KafkaImport<'a> {
 }
 
 /// Returns the first Kafka import of a file, and each use of a client.
-pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Evidence> {
+pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Sign> {
     let imports = find_imports(text, extension == "go");
     let kafka: Vec<KafkaImport<'_>> = imports.iter().filter_map(KafkaImport::new).collect();
     if kafka.is_empty() && !text.contains("afka") {
@@ -66,7 +66,7 @@ pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Evidence> {
         .take(MAX_LOOKAHEAD)
         .collect();
 
-    let evidence = |span, subject, role| Evidence { span, subject, role, section: Arc::default() };
+    let sign = |span, subject, role| Sign { span, subject, role, section: Arc::default() };
     let mut uses = Vec::new();
     if let Some(first) = kafka.iter().find(|origin| origin.is_all_kafka) {
         let role = kafka
@@ -75,7 +75,7 @@ pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Evidence> {
             .flat_map(|origin| &origin.import.names)
             .filter(|(_, name)| name.ends_with("Consumer") || name.ends_with("Producer"))
             .find_map(|(_, name)| role_of(name));
-        uses.push(evidence(Span::at(first.import.span.start), Subject::Import, role));
+        uses.push(sign(Span::at(first.import.span.start), Subject::Import, role));
     }
 
     let mut declared = HashSet::new();
@@ -104,7 +104,7 @@ pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Evidence> {
             _ => None,
         };
         let span = Span::new(name.start, name.start + name.text.len());
-        uses.extend(client.map(|(library_use, role)| evidence(span, Subject::Use(library_use), role)));
+        uses.extend(client.map(|(library_use, role)| sign(span, Subject::Use(library_use), role)));
     }
 
     // A file's own function may be called `createProducer` too.

@@ -8,8 +8,8 @@ use std::{
 };
 
 use super::{
-    evidence::{ArtifactKind, Evidence},
     libraries::{self, CLIENTS, KAFKA_GROUP, Library, SPRING_BOOT_PLUGIN},
+    release_line::{ArtifactKind, ReleaseLine},
 };
 use crate::input::layout::{Comments, Script, ScriptLiteral};
 
@@ -28,7 +28,7 @@ pub(super) struct Coordinates {
     pub(super) artifact: String,
     pub(super) has_version: bool,
     /// The version of the artifact, if it is a known artifact and has one.
-    pub(super) evidence: Option<Evidence>,
+    pub(super) release_line: Option<ReleaseLine>,
 }
 
 impl Coordinates {
@@ -42,9 +42,9 @@ impl Coordinates {
     }
 
     /// Returns the evidence, unless it says nothing about the release of kafka-clients.
-    pub(super) fn release_evidence(&self) -> Option<&Evidence> {
-        let evidence = self.evidence.as_ref()?;
-        Library::binder_bom(&self.group, &self.artifact).is_none().then_some(evidence)
+    pub(super) fn release_line(&self) -> Option<&ReleaseLine> {
+        let release_line = self.release_line.as_ref()?;
+        Library::binder_bom(&self.group, &self.artifact).is_none().then_some(release_line)
     }
 }
 
@@ -123,16 +123,16 @@ impl Scripts {
 
     /// Returns the first line of a script that mentions Kafka or a Kafka library, for use if no version is
     /// found.
-    pub(super) fn first_kafka_mention(&self, index: usize) -> Option<Evidence> {
+    pub(super) fn first_kafka_mention(&self, index: usize) -> Option<ReleaseLine> {
         let line = self.scripts[index].1.text().lines().position(libraries::mentions_kafka)?;
         Some(self.unrecognised_version(index, line + 1))
     }
 
-    fn unrecognised_version(&self, index: usize, line: usize) -> Evidence {
+    fn unrecognised_version(&self, index: usize, line: usize) -> ReleaseLine {
         let (path, script) = &self.scripts[index];
         let text =
             script.text().lines().nth(line - 1).unwrap_or_default().trim().chars().take(MAX_QUOTED_CHARS);
-        Evidence::unclear(ArtifactKind::Clients, path, line, text.collect(), "unrecognised version")
+        ReleaseLine::unclear(ArtifactKind::Clients, path, line, text.collect(), "unrecognised version")
     }
 
     /// Parses the version that follows offset `at`, such as the argument of `useVersion`, and derives its
@@ -143,9 +143,9 @@ impl Scripts {
         at: usize,
         kind: ArtifactKind,
         artifact: &str,
-    ) -> Evidence {
+    ) -> ReleaseLine {
         match self.parse_version_after(index, at) {
-            Some(version) => self.evidence_for(kind, artifact, &version),
+            Some(version) => self.line_for(kind, artifact, &version),
             None => self.unrecognised_version(index, self.scripts[index].1.line(at)),
         }
     }
@@ -156,8 +156,8 @@ impl Scripts {
         variable: &str,
         kind: ArtifactKind,
         artifact: &str,
-    ) -> Option<Evidence> {
-        Some(self.evidence_for(kind, artifact, &self.assigned_version(variable, 0)?))
+    ) -> Option<ReleaseLine> {
+        Some(self.line_for(kind, artifact, &self.assigned_version(variable, 0)?))
     }
 
     /// Parses coordinates in a single string, such as `"org.apache.kafka:kafka-clients:3.9.1"`.
@@ -178,7 +178,7 @@ impl Scripts {
         }
 
         let version = parts.next();
-        let evidence = Coordinates::kind(group, artifact).and_then(|kind| match version {
+        let release_line = Coordinates::kind(group, artifact).and_then(|kind| match version {
             Some(version) if version.contains('$') => {
                 Some(self.unrecognised_version(index, self.scripts[index].1.line(literal.start)))
             }
@@ -187,7 +187,7 @@ impl Scripts {
                 let is_last_part = parts.next().is_none();
                 let raw =
                     if is_last_part { literal.text.rsplit(':').next().unwrap_or(version) } else { version };
-                Some(self.evidence_for(kind, artifact, &self.resolve_literal(index, literal, raw, version)))
+                Some(self.line_for(kind, artifact, &self.resolve_literal(index, literal, raw, version)))
             }
             None => None,
         });
@@ -196,7 +196,7 @@ impl Scripts {
             group: group.into(),
             artifact: artifact.into(),
             has_version: version.is_some(),
-            evidence,
+            release_line,
         })
     }
 
@@ -226,11 +226,11 @@ impl Scripts {
 
         let has_version =
             text[name.end..].trim_start().starts_with([',', '%']) || text[name.end..].starts_with(" rev");
-        let evidence = match kind {
+        let release_line = match kind {
             Some(kind) if has_version => Some(self.version_after(index, name.end, kind, name.text)),
             _ => None,
         };
-        Some(Coordinates { group: group.text.into(), artifact: name.text.into(), has_version, evidence })
+        Some(Coordinates { group: group.text.into(), artifact: name.text.into(), has_version, release_line })
     }
 
     /// Parses a plugin declaration, such as `id("org.springframework.boot") version "3.2.1"`.
@@ -243,11 +243,11 @@ impl Scripts {
 
         let after = after[literal.end - literal.start..].trim_start_matches([')', ' ', '\t', '.', ',']);
         let has_version = after.starts_with("version");
-        let evidence = match Coordinates::kind(literal.text, "") {
+        let release_line = match Coordinates::kind(literal.text, "") {
             Some(kind) if has_version => Some(self.version_after(index, literal.end, kind, literal.text)),
             _ => None,
         };
-        Some(Coordinates { group: literal.text.into(), artifact: String::new(), has_version, evidence })
+        Some(Coordinates { group: literal.text.into(), artifact: String::new(), has_version, release_line })
     }
 
     /// Parses a Clojure dependency: `[org.apache.kafka/kafka-clients "3.9.1"]` or
@@ -265,10 +265,15 @@ impl Scripts {
             name: None,
             is_reassigned: false,
         };
-        let evidence = Some(self.evidence_for(ArtifactKind::Clients, CLIENTS, &version));
+        let release_line = Some(self.line_for(ArtifactKind::Clients, CLIENTS, &version));
         Some((
             end,
-            Coordinates { group: KAFKA_GROUP.into(), artifact: CLIENTS.into(), has_version: true, evidence },
+            Coordinates {
+                group: KAFKA_GROUP.into(),
+                artifact: CLIENTS.into(),
+                has_version: true,
+                release_line,
+            },
         ))
     }
 
@@ -422,9 +427,9 @@ impl Scripts {
         })
     }
 
-    fn evidence_for(&self, kind: ArtifactKind, artifact: &str, version: &ScriptVersion) -> Evidence {
+    fn line_for(&self, kind: ArtifactKind, artifact: &str, version: &ScriptVersion) -> ReleaseLine {
         let (path, script) = &self.scripts[version.script];
-        Evidence::new(
+        ReleaseLine::new(
             kind,
             artifact,
             &version.text,

@@ -3,14 +3,14 @@
 use std::path::Path;
 
 use super::{
-    evidence::{ArtifactKind, Evidence},
     files::BuildFileCache,
     pattern::is_dockerfile,
+    release_line::{ArtifactKind, ReleaseLine},
 };
 use crate::input::deployments::container::release_in_image;
 
 /// Returns the Kafka release of each Dockerfile in a directory. Files with several releases are skipped.
-pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
+pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<ReleaseLine> {
     let mut per_file = Vec::new();
     for path in files.entries(directory) {
         let has_dockerfile_name = path.file_name().and_then(|name| name.to_str()).is_some_and(is_dockerfile);
@@ -21,22 +21,22 @@ pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence
 
         let releases =
             text.lines().zip(1..).filter_map(|(line, number)| release_in_line(line, &path, number)).collect();
-        if let [evidence] = &Evidence::strongest(releases)[..] {
-            per_file.push(evidence.clone());
+        if let [release_line] = &ReleaseLine::strongest(releases)[..] {
+            per_file.push(release_line.clone());
         }
     }
     per_file
 }
 
 /// Finds a release in a Dockerfile line: in the base image, `KAFKA_VERSION`, or the name of a Kafka archive.
-fn release_in_line(line: &str, path: &Path, number: usize) -> Option<Evidence> {
+fn release_in_line(line: &str, path: &Path, number: usize) -> Option<ReleaseLine> {
     let line = line.trim_start();
     if line.starts_with('#') {
         return None;
     }
     if line.get(..5).is_some_and(|word| word.eq_ignore_ascii_case("from ")) {
         let image = line[5..].split_ascii_whitespace().find(|word| !word.starts_with("--"))?;
-        return release_in_image(image).map(|named| Evidence::of_image(named, path, number));
+        return release_in_image(image).map(|named| ReleaseLine::of_image(named, path, number));
     }
     let version = assigned_value(line, "KAFKA_VERSION").or_else(|| {
         let (_, archive) = line.split_once("kafka_2.")?;
@@ -44,7 +44,7 @@ fn release_in_line(line: &str, path: &Path, number: usize) -> Option<Evidence> {
     })?;
     let end = version.find(|next: char| !next.is_ascii_digit() && next != '.').unwrap_or(version.len());
     let version = version[..end].trim_end_matches('.');
-    version.contains('.').then(|| Evidence::new(ArtifactKind::Kafka, "Kafka", version, path, number, None))
+    version.contains('.').then(|| ReleaseLine::new(ArtifactKind::Kafka, "Kafka", version, path, number, None))
 }
 
 /// Returns the rest of the line after an assignment to `name`, which is matched case-insensitively.
@@ -80,7 +80,7 @@ mod tests {
             ("FROM eclipse-temurin:21", ""),
         ] {
             let reason = release_in_line(line, Path::new("Dockerfile"), 1)
-                .map_or_else(String::new, |evidence| evidence.reason());
+                .map_or_else(String::new, |release_line| release_line.reason());
             assert_eq!(reason.trim_start_matches("1: "), expected, "{line}");
         }
     }

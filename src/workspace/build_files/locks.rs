@@ -5,13 +5,13 @@ use std::path::Path;
 use serde_json::Value;
 
 use super::{
-    evidence::{ArtifactKind, Evidence},
     files::BuildFileCache,
+    release_line::{ArtifactKind, ReleaseLine},
 };
 
 /// Reads the Gradle lock files in a directory. Their lines look like
 /// `org.apache.kafka:kafka-clients:3.9.1=runtimeClasspath`.
-pub(super) fn read_gradle(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
+pub(super) fn read_gradle(directory: &Path, files: &mut BuildFileCache) -> Vec<ReleaseLine> {
     let mut paths = vec![directory.join("gradle.lockfile")];
     paths.extend(files.find_by_suffix(&directory.join("gradle/dependency-locks"), &[".lockfile"]));
 
@@ -23,7 +23,7 @@ pub(super) fn read_gradle(directory: &Path, files: &mut BuildFileCache) -> Vec<E
 
         for (index, line) in text.lines().enumerate().filter(|(_, line)| !has_runtime || is_runtime(line)) {
             if let Some(version) = version_from_coordinates(line.split('=').next().unwrap_or_default()) {
-                locked.push(Evidence::new(
+                locked.push(ReleaseLine::new(
                     ArtifactKind::Clients,
                     "kafka-clients",
                     version.trim(),
@@ -38,7 +38,7 @@ pub(super) fn read_gradle(directory: &Path, files: &mut BuildFileCache) -> Vec<E
 }
 
 /// Reads the lock files of sbt, Bazel (both JSON) and Pants (TOML) in a directory.
-pub(super) fn read_other_tools(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
+pub(super) fn read_other_tools(directory: &Path, files: &mut BuildFileCache) -> Vec<ReleaseLine> {
     let mut locked = Vec::new();
     let mut paths: Vec<_> =
         ["build.sbt.lock", "3rdparty/jvm/default.lock"].iter().map(|name| directory.join(name)).collect();
@@ -56,7 +56,7 @@ pub(super) fn read_other_tools(directory: &Path, files: &mut BuildFileCache) -> 
         for version in versions {
             let at = text[name_start..].find(version).map_or(name_start, |offset| name_start + offset);
             let line = 1 + text[..at].matches('\n').count();
-            locked.push(Evidence::new(ArtifactKind::Clients, "kafka-clients", version, &path, line, None));
+            locked.push(ReleaseLine::new(ArtifactKind::Clients, "kafka-clients", version, &path, line, None));
         }
     }
     locked

@@ -4,7 +4,6 @@
 pub(crate) mod bindings;
 mod coordinates;
 mod dependents;
-mod evidence;
 mod files;
 mod gradle;
 mod images;
@@ -14,6 +13,7 @@ mod maven;
 mod names;
 mod other_tools;
 mod pattern;
+mod release_line;
 #[cfg(test)]
 mod tests;
 mod version_spec;
@@ -25,10 +25,10 @@ use std::{
 };
 
 pub(crate) use dependents::BuildFileDependents;
-pub use evidence::{DeclaredRelease, Evidence};
 use files::BuildFileCache;
 pub use names::is_build_file;
 use pattern::is_dockerfile;
+pub use release_line::{DeclaredRelease, ReleaseLine};
 pub(crate) use version_spec::vendor_release;
 
 use crate::{
@@ -46,11 +46,11 @@ pub struct Detected {
     /// The release or releases that the build files allow, or the reason why none could be determined.
     pub says: DeclaredRelease,
     /// The lines that determined the result. Never empty.
-    pub evidence: Vec<Evidence>,
+    pub lines: Vec<ReleaseLine>,
 }
 
 /// A function that reads one build tool's files in a directory. The second path is the project root.
-type BuildToolReader = fn(&mut Detector, &Path, &Path) -> Vec<Evidence>;
+type BuildToolReader = fn(&mut Detector, &Path, &Path) -> Vec<ReleaseLine>;
 
 /// Detects the kafka-clients release that applies to a directory.
 ///
@@ -89,7 +89,7 @@ impl Detector {
                 versions.extend(self.gradle.dependency_versions(directory, top, &mut self.files));
             }
         }
-        versions.into_iter().filter_map(|evidence| evidence.framework).collect()
+        versions.into_iter().filter_map(|release_line| release_line.framework).collect()
     }
 
     /// Detects the release for `directory` by searching it and its ancestors up to the project root `top`.
@@ -120,7 +120,7 @@ impl Detector {
                     .any(|name| self.files.text(&directory.join(name)).is_some());
                 let reason = Some("the module's own build file does not show that it applies");
                 let as_guess = |inherited: Arc<Detected>| {
-                    let guesses = inherited.evidence.iter().map(|line| line.clone().mark_as_guess(reason));
+                    let guesses = inherited.lines.iter().map(|line| line.clone().mark_as_guess(reason));
                     Detected::of(guesses.collect()).map(Arc::new)
                 };
                 let inherited = if is_module { inherited.and_then(as_guess) } else { inherited };
@@ -135,7 +135,7 @@ impl Detector {
     /// Replaces a library's own release with those of the applications that include it, if any of them differs.
     fn in_applications(&mut self, library: Detected, module: &Path, top: &Path) -> Detected {
         let applications = applications_of(module, &self.files.layout);
-        let mut evidence = Vec::new();
+        let mut lines = Vec::new();
         for application in &applications {
             // The root's script may configure a project that has none of its own.
             let detected = self.detect_in_directory(application, top).or_else(|| {
@@ -143,39 +143,39 @@ impl Detector {
             });
             let Some(detected) = detected else { continue };
             if detected.has_release() {
-                evidence.extend(detected.evidence);
+                lines.extend(detected.lines);
             } else {
                 let reason = Some("an application that includes this module may select another version");
-                evidence.extend(library.evidence.iter().map(|line| line.clone().mark_as_guess(reason)));
+                lines.extend(library.lines.iter().map(|line| line.clone().mark_as_guess(reason)));
             }
         }
 
-        let differs = evidence.iter().any(|line| {
-            library.evidence.iter().all(|library_line| {
+        let differs = lines.iter().any(|line| {
+            library.lines.iter().all(|library_line| {
                 let adds_doubt = line.is_guess && !library_line.is_guess;
                 library_line.says != line.says || adds_doubt
             })
         });
 
         // A newer release elsewhere must not prove the defaults of a library that runs by itself too.
-        let newest = evidence.iter().filter_map(Evidence::newest_release).max();
-        let mut older = library.evidence.iter().filter(|line| line.newest_release() < newest).peekable();
+        let newest = lines.iter().filter_map(ReleaseLine::newest_release).max();
+        let mut older = library.lines.iter().filter(|line| line.newest_release() < newest).peekable();
         if older.peek().is_some() && may_run_by_itself(module, &self.files.layout) {
-            evidence.extend(older.cloned());
+            lines.extend(older.cloned());
         }
 
         if !differs {
             return library;
         }
-        Detected::of(Evidence::strongest(evidence)).unwrap_or(library)
+        Detected::of(ReleaseLine::strongest(lines)).unwrap_or(library)
     }
 
     /// Returns the releases that the builds below `root` name, each with one line that does so.
-    pub(crate) fn builds_below(&mut self, root: &Path) -> Vec<(VersionSet, Evidence)> {
+    pub(crate) fn builds_below(&mut self, root: &Path) -> Vec<(VersionSet, ReleaseLine)> {
         let modules = JvmModules::below(root, &self.files.layout);
         let builds = modules.0.iter().filter_map(|module| self.detect_in_directory(module, root));
         // A Dockerfile applies only to the software in its image.
-        let lines = builds.filter(|build| !build.is_from_image()).flat_map(|build| build.evidence);
+        let lines = builds.filter(|build| !build.is_from_image()).flat_map(|build| build.lines);
         let mut named: Vec<_> =
             lines.map(|line| (line.releases(), line)).filter(|(set, _)| !set.is_empty()).collect();
         named.sort_by_key(|(set, _)| (set.newest(), set.len()));
@@ -196,15 +196,15 @@ impl Detector {
             |this, directory, _| images::read(directory, &mut this.files),
         ];
 
-        let results = tools.iter().map(|read| Evidence::strongest(read(self, directory, top)));
-        Detected::of(Evidence::first_understood(results))
+        let results = tools.iter().map(|read| ReleaseLine::strongest(read(self, directory, top)));
+        Detected::of(ReleaseLine::first_understood(results))
     }
 }
 
 impl Detected {
-    fn of(evidence: Vec<Evidence>) -> Option<Self> {
+    fn of(lines: Vec<ReleaseLine>) -> Option<Self> {
         let declared =
-            evidence.iter().map(|line| if line.is_guess { DeclaredRelease::Unclear } else { line.says });
+            lines.iter().map(|line| if line.is_guess { DeclaredRelease::Unclear } else { line.says });
         let declared = declared.reduce(|combined, next| match (combined, next) {
             (DeclaredRelease::Releases(combined), DeclaredRelease::Releases(next)) => {
                 DeclaredRelease::Releases(combined.union(next))
@@ -212,7 +212,7 @@ impl Detected {
             (_, DeclaredRelease::Unclear) => DeclaredRelease::Unclear,
             (combined, _) => combined,
         })?;
-        Some(Self { says: declared, evidence })
+        Some(Self { says: declared, lines })
     }
 
     /// Returns the most likely release if detection was inconclusive because the build tool may select
@@ -221,12 +221,12 @@ impl Detected {
         if self.says != DeclaredRelease::Unclear {
             return None;
         }
-        self.evidence.iter().filter_map(Evidence::newest_release).max()
+        self.lines.iter().filter_map(ReleaseLine::newest_release).max()
     }
 
     /// Returns the releases that each line allows, if it names any.
     pub(crate) fn releases_by_line(&self) -> impl Iterator<Item = VersionSet> {
-        self.evidence.iter().map(Evidence::releases).filter(|releases| !releases.is_empty())
+        self.lines.iter().map(ReleaseLine::releases).filter(|releases| !releases.is_empty())
     }
 
     /// Returns the releases that any line allows, even as a guess.
@@ -236,20 +236,20 @@ impl Detected {
 
     /// Whether the build names a release, if only as a guess or by a framework that is newer than all known ones.
     pub(crate) fn names_release(&self) -> bool {
-        self.has_release() || self.evidence.iter().any(|line| line.framework.is_some())
+        self.has_release() || self.lines.iter().any(|line| line.framework.is_some())
     }
 
     /// Returns the lines which show that the build uses other releases than the `named` ones.
     pub(crate) fn known_beyond(&self, named: VersionSet) -> Option<Self> {
-        let is_other = |line: &&Evidence| {
+        let is_other = |line: &&ReleaseLine| {
             !line.is_guess && !line.releases().is_empty() && !line.releases().overlaps(named)
         };
-        Self::of(self.evidence.iter().filter(is_other).cloned().collect())
+        Self::of(self.lines.iter().filter(is_other).cloned().collect())
     }
 
     /// Whether the build uses a release that is newer than any known one.
     pub(crate) fn is_newer_than_tables(&self) -> bool {
-        self.evidence.iter().any(Evidence::is_newer_than_tables)
+        self.lines.iter().any(ReleaseLine::is_newer_than_tables)
     }
 
     fn has_release(&self) -> bool {
@@ -258,25 +258,25 @@ impl Detected {
 
     /// Returns the newest possible release, if the exact one could not be determined.
     pub(crate) fn upper_bound(&self) -> Option<Version> {
-        self.evidence.first()?.upper_bound
+        self.lines.first()?.upper_bound
     }
 
     /// Whether the release comes from a Dockerfile.
     pub(crate) fn is_from_image(&self) -> bool {
-        self.evidence.iter().filter_map(|line| line.path.file_name()?.to_str()).any(is_dockerfile)
+        self.lines.iter().filter_map(|line| line.path.file_name()?.to_str()).any(is_dockerfile)
     }
 
     /// Formats the lines that determined the release, as in `pom.xml:12: kafka.version is 3.9.1`. Paths are
     /// relative to `working_dir`.
     pub fn reason(&self, working_dir: &Path) -> String {
-        self.format_evidence(&Disk, working_dir)
+        self.cite_lines(&Disk, working_dir)
     }
 
-    pub(crate) fn format_evidence(&self, file_system: &dyn FileSystem, working_dir: &Path) -> String {
-        let lines = self.evidence.iter().take(MAX_CITED_LINES).map(|line| {
+    pub(crate) fn cite_lines(&self, file_system: &dyn FileSystem, working_dir: &Path) -> String {
+        let lines = self.lines.iter().take(MAX_CITED_LINES).map(|line| {
             let note = line.note.as_ref().map_or_else(String::new, |note| format!(" ({note})"));
             format!("{}:{}{note}", display_path_in(file_system, &line.path, working_dir), line.reason())
         });
-        lines.collect::<Vec<_>>().join("; ") + &and_more(self.evidence.len().saturating_sub(MAX_CITED_LINES))
+        lines.collect::<Vec<_>>().join("; ") + &and_more(self.lines.len().saturating_sub(MAX_CITED_LINES))
     }
 }

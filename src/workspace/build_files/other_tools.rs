@@ -4,16 +4,16 @@ use std::path::Path;
 
 use super::{
     coordinates::{Coordinates, Scripts},
-    evidence::Evidence,
     files::BuildFileCache,
     libraries::may_depend_on_clients,
     locks,
+    release_line::ReleaseLine,
 };
 use crate::input::layout::{Comments, SBT_BUILD};
 
 /// Detects the release from the sbt, Mill, Bazel, Ivy or Clojure files in a directory. Lock files take
 /// precedence over build scripts.
-pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
+pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<ReleaseLine> {
     let locked = locks::read_other_tools(directory, files);
     if !locked.is_empty() {
         return locked;
@@ -49,12 +49,12 @@ pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence
         .flat_map(|index| scripts.coordinates(index))
         .map(|(_, dependency)| dependency)
         .collect();
-    let Some(highest) = Evidence::highest(declared.iter().filter_map(Coordinates::release_evidence)) else {
+    let Some(highest) = ReleaseLine::highest(declared.iter().filter_map(Coordinates::release_line)) else {
         return indexes.filter_map(|index| scripts.first_kafka_mention(index)).collect();
     };
 
     // Most of these tools select the highest version, but their projects, scopes and overrides are not read.
-    let conflicting = declared.iter().find(|dependency| match dependency.release_evidence() {
+    let conflicting = declared.iter().find(|dependency| match dependency.release_line() {
         Some(other) => other.says != highest.says,
         None => dependency.has_version && may_depend_on_clients(&dependency.group, &dependency.artifact),
     });

@@ -16,11 +16,11 @@ fn detect(texts: &[(&str, &str)]) -> String {
         None => "nothing".into(),
         Some(detected) => {
             let lines: Vec<String> = detected
-                .evidence
+                .lines
                 .iter()
                 .map(|one| format!("{}:{}", slash_path(one.path.strip_prefix("repo").unwrap()), one.reason()))
                 .collect();
-            let note = detected.evidence[0].note.as_deref().unwrap_or_default();
+            let note = detected.lines[0].note.as_deref().unwrap_or_default();
             let outcome = match detected.says {
                 DeclaredRelease::Releases(clients) => clients.to_string(),
                 DeclaredRelease::TooOld => format!("too old: {note}"),
@@ -517,7 +517,7 @@ fn default_detector_reads_from_disk() {
     )
     .unwrap();
     let detected = Detector::default().detect(&deep, project.path()).unwrap();
-    assert_eq!(detected.evidence[0].path, PathBuf::from(project.path()).join("app/build.gradle"));
+    assert_eq!(detected.lines[0].path, PathBuf::from(project.path()).join("app/build.gradle"));
 }
 
 #[test]
@@ -536,7 +536,7 @@ fn version_that_may_be_overridden_is_a_guess() {
             format!("def kv = '3.9.1'\n{other}\nimplementation \"org.apache.kafka:kafka-clients:$kv\"");
         let files = BuildFileCache::in_memory([(PathBuf::from("repo/build.gradle"), script)].into_iter());
         let detected = Detector { files, ..Detector::default() }.detect(Path::new("repo"), Path::new("repo"));
-        assert!(detected.unwrap().evidence[0].is_guess, "{other}");
+        assert!(detected.unwrap().lines[0].is_guess, "{other}");
     }
 }
 

@@ -7,7 +7,7 @@ pub(super) const LINK: &str = "120000";
 pub(super) const SUBMODULE: &str = "160000";
 
 /// A path that differs between an old and a new state. The mode and the object are the old ones.
-pub(super) struct Change {
+pub(super) struct PathChange {
     pub(super) mode: String,
     pub(super) id: String,
     pub(super) path: PathBuf,
@@ -17,7 +17,7 @@ pub(super) struct Change {
 }
 
 /// Parses the output of `diff --raw`.
-pub(super) fn changes(listing: &[u8]) -> Vec<Change> {
+pub(super) fn changes(listing: &[u8]) -> Vec<PathChange> {
     let mut fields = fields(listing);
     let mut changes = Vec::new();
 
@@ -25,7 +25,7 @@ pub(super) fn changes(listing: &[u8]) -> Vec<Change> {
     while let (Some(header), Some(path)) = (fields.next(), fields.next().map(to_path)) {
         let [mode, _, id, _, status] = words(&header[1..]);
         let renamed_to = if status.starts_with('R') { fields.next().map(to_path) } else { None };
-        changes.push(Change {
+        changes.push(PathChange {
             mode: mode.into(),
             id: id.into(),
             path,

@@ -11,7 +11,7 @@ use super::{
     Git, GitError,
     history::{finish_git, run_git, start_git},
     is_repository_root,
-    listing::{Change, LINK, SUBMODULE, changes, fields, record, to_path},
+    listing::{LINK, PathChange, SUBMODULE, changes, fields, record, to_path},
     objects::{Objects, StoredFile, read_error},
     snapshot::{Entry, Snapshot},
 };
@@ -38,7 +38,7 @@ pub(crate) struct WorkTree {
     /// The submodules that are checked out, each with its staged commit.
     submodules: Vec<(WorkTree, String)>,
     /// The changes that are not staged. They are only read if the index stands for the current files.
-    unstaged: Option<Vec<Change>>,
+    unstaged: Option<Vec<PathChange>>,
     case: DiskCase,
     /// The first revision that was asked for, with its merge base. Several steps of a run need it, and git is slow to start.
     first_base: OnceLock<(String, String)>,
@@ -130,7 +130,7 @@ impl WorkTree {
         let work_tree = Self::open(root)?;
         let unstaged = changes(&finish_git(listing)?);
 
-        if let Some(Change { path, .. }) = unstaged.iter().find(|change| change.is_unmerged) {
+        if let Some(PathChange { path, .. }) = unstaged.iter().find(|change| change.is_unmerged) {
             return Err(GitError(format!("{} has a conflict; resolve and stage it first", slash_path(path))));
         }
         Ok(Self { unstaged: Some(unstaged), ..work_tree })
@@ -332,13 +332,13 @@ impl WorkTree {
     /// Shows the old state of each changed path.
     fn undo(
         &self,
-        changes: &[Change],
+        changes: &[PathChange],
         objects: &Arc<Objects>,
         revision: &mut Revision,
     ) -> Result<(), GitError> {
         let mut added = HashSet::new();
         let mut restored = Vec::new();
-        for Change { mode, id, path: old, renamed_to, is_deleted, .. } in changes {
+        for PathChange { mode, id, path: old, renamed_to, is_deleted, .. } in changes {
             if self.is_left_out(renamed_to.as_ref().unwrap_or(old)) {
                 continue;
             }

@@ -30,12 +30,12 @@ pub(crate) type ServiceProfiles<'a> = BTreeMap<&'a str, BTreeSet<&'a str>>;
 pub(crate) struct Unmatched<'a> {
     pub(crate) at: &'a Spanned<String>,
     pub(crate) message: String,
-    pub(crate) effect: Effect,
+    pub(crate) effect: SelectionRisk,
 }
 
 /// The effect of a selection that is empty by mistake.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Effect {
+pub(crate) enum SelectionRisk {
     /// It can hide no finding.
     Harmless,
     /// A requirement may miss clients.
@@ -125,7 +125,11 @@ impl Layer {
         for ((block, (paths, requirement)), (files, services)) in
             self.config.require.iter().zip(&self.requirements).zip(selected)
         {
-            let effect = if requirement.is_unenforced { Effect::Harmless } else { Effect::MissesClients };
+            let effect = if requirement.is_unenforced {
+                SelectionRisk::Harmless
+            } else {
+                SelectionRisk::MissesClients
+            };
             let mut report = |at, message| unmatched.push(Unmatched { at, message, effect });
 
             for name in &block.value.services {
@@ -192,7 +196,8 @@ impl Layer {
         for (index, (paths, _)) in self.services.iter().enumerate() {
             for at in self.unmatched_globs(paths, &all_files, working_dir) {
                 let affects_requirement = self.has_requirement_on_service(index, &all_files, working_dir);
-                let effect = if affects_requirement { Effect::MissesClients } else { Effect::Harmless };
+                let effect =
+                    if affects_requirement { SelectionRisk::MissesClients } else { SelectionRisk::Harmless };
                 unmatched.push(Unmatched { at, message: describe(at), effect });
             }
         }
@@ -208,7 +213,8 @@ impl Layer {
         }
         for ((block, paths), files) in self.config.overrides.iter().zip(&self.overrides).zip(&overridden) {
             let decides_reading = block.value.client.is_some() || block.value.role.is_some();
-            let effect = if decides_reading { Effect::MisreadsClients } else { Effect::Harmless };
+            let effect =
+                if decides_reading { SelectionRisk::MisreadsClients } else { SelectionRisk::Harmless };
             for at in self.unmatched_globs(paths, files, working_dir) {
                 unmatched.push(Unmatched { at, message: describe(at), effect });
             }
@@ -224,7 +230,11 @@ impl Layer {
         let blocks = self.config.properties.iter().zip(&self.properties);
         blocks.filter(move |(_, block)| lacks_files(block)).filter_map(|(written, _)| {
             let at = written.value.files.value.first()?;
-            Some(Unmatched { at, message: self.describe_unmatched(at), effect: Effect::MisreadsClients })
+            Some(Unmatched {
+                at,
+                message: self.describe_unmatched(at),
+                effect: SelectionRisk::MisreadsClients,
+            })
         })
     }
 

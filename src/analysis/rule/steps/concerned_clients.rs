@@ -7,7 +7,7 @@ use crate::{
         rule::definition::{PolicyFlag, Rule},
     },
     base::sort::sorted_unique,
-    input::client::Effect,
+    input::client::RiskyChange,
 };
 
 /// The clients that get a corrected setting.
@@ -24,10 +24,10 @@ impl<'a> ConcernedClients<'a> {
     }
 
     /// Returns the steps that an effect leaves. There are none if every client is seen to comply.
-    pub(crate) fn steps_after(&self, effect: Effect) -> Vec<RemainingStep> {
+    pub(crate) fn steps_after(&self, effect: RiskyChange) -> Vec<RemainingStep> {
         match effect {
-            Effect::AutoCommitOff => self.commit_steps(),
-            Effect::TransactionalId if self.send_in_transactions() => vec![RemainingStep::UseOwnId],
+            RiskyChange::AutoCommitOff => self.commit_steps(),
+            RiskyChange::TransactionalId if self.send_in_transactions() => vec![RemainingStep::UseOwnId],
             _ => vec![RemainingStep::usual_after(effect)],
         }
     }
@@ -81,7 +81,7 @@ impl Finding {
         let disables_auto_commit = self
             .corrections
             .iter()
-            .any(|correction| correction.is_in_fix && correction.effect == Effect::AutoCommitOff);
+            .any(|correction| correction.is_in_fix && correction.effect == RiskyChange::AutoCommitOff);
         if self.fix.is_none() || !disables_auto_commit {
             return;
         }
@@ -102,7 +102,7 @@ impl Finding {
                 self.corrections.iter().filter(|correction| correction.is_in_fix || !only_of_fix)
             {
                 steps.extend(clients.steps_after(correction.effect));
-                if doubts_calls && correction.effect == Effect::AutoCommitOff {
+                if doubts_calls && correction.effect == RiskyChange::AutoCommitOff {
                     steps.extend(clients.steps_of_loops_outside_transactions());
                 }
             }

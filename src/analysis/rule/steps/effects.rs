@@ -4,7 +4,7 @@ use super::commits::has_manual_ack_mode;
 use crate::{
     analysis::rule::input::RuleInput,
     base::version::VersionSet,
-    input::client::{Correction, Effect, Receiver},
+    input::client::{Correction, Receiver, RiskyChange},
     kafka::{Role, Value, key},
     model::{
         effective::StartupVerdict,
@@ -38,7 +38,7 @@ fn has_effect(correction: &Correction, configs: &[ClientConfig<'_>], releases: V
     };
     // A client that is not in view may lack the setting, but nothing shows that it has a name to lose.
     if is_receiver_unseen {
-        return !matches!(correction.effect, Effect::NewGroupId | Effect::NewApplicationId);
+        return !matches!(correction.effect, RiskyChange::NewGroupId | RiskyChange::NewApplicationId);
     }
 
     receivers.into_iter().any(|config| changes(correction, config, releases))
@@ -46,35 +46,35 @@ fn has_effect(correction: &Correction, configs: &[ClientConfig<'_>], releases: V
 
 /// Whether a change can have an effect on a role. Streams and Connect commit offsets and choose transactional ids
 /// themselves.
-const fn may_read(role: Role, effect: Effect) -> bool {
+const fn may_read(role: Role, effect: RiskyChange) -> bool {
     match effect {
-        Effect::AutoCommitOff | Effect::ManualAckMode => matches!(role, Role::Consumer),
-        Effect::TransactionalId => matches!(role, Role::Producer),
-        Effect::ExactlyOnce | Effect::NewApplicationId => matches!(role, Role::Streams),
-        Effect::NewGroupId => {
+        RiskyChange::AutoCommitOff | RiskyChange::ManualAckMode => matches!(role, Role::Consumer),
+        RiskyChange::TransactionalId => matches!(role, Role::Producer),
+        RiskyChange::ExactlyOnce | RiskyChange::NewApplicationId => matches!(role, Role::Streams),
+        RiskyChange::NewGroupId => {
             matches!(role, Role::Consumer | Role::ShareConsumer | Role::Connector | Role::ConnectWorker)
         }
-        Effect::TooManyInFlight => !matches!(role, Role::Consumer | Role::ShareConsumer | Role::Admin),
-        Effect::IgnoredSettings => true,
+        RiskyChange::TooManyInFlight => !matches!(role, Role::Consumer | Role::ShareConsumer | Role::Admin),
+        RiskyChange::IgnoredSettings => true,
     }
 }
 
 fn changes(correction: &Correction, config: &ClientConfig<'_>, releases: VersionSet) -> bool {
     let mut clients = releases.iter().flat_map(|release| config.resolve_known_settings(None, release));
     match correction.effect {
-        Effect::AutoCommitOff => clients.any(|client| !has_auto_commit_off(&client)),
-        Effect::ManualAckMode => !has_manual_ack_mode(config.client),
-        Effect::TransactionalId => clients.any(|client| !has_transactional_id(&client)),
-        Effect::ExactlyOnce => clients.any(|ResolvedClient { effective, .. }| {
+        RiskyChange::AutoCommitOff => clients.any(|client| !has_auto_commit_off(&client)),
+        RiskyChange::ManualAckMode => !has_manual_ack_mode(config.client),
+        RiskyChange::TransactionalId => clients.any(|client| !has_transactional_id(&client)),
+        RiskyChange::ExactlyOnce => clients.any(|ResolvedClient { effective, .. }| {
             effective.role == Role::Producer && effective.guarantees.transactional != Some(true)
         }),
-        Effect::NewGroupId | Effect::NewApplicationId => {
+        RiskyChange::NewGroupId | RiskyChange::NewApplicationId => {
             clients.any(|client| names_group(correction, config, &client) && loses_name(correction, &client))
         }
-        Effect::TooManyInFlight => clients.any(|ResolvedClient { effective, .. }| {
+        RiskyChange::TooManyInFlight => clients.any(|ResolvedClient { effective, .. }| {
             effective.role == Role::Producer && effective.guarantees.idempotent != Some(false)
         }),
-        Effect::IgnoredSettings => true,
+        RiskyChange::IgnoredSettings => true,
     }
 }
 

@@ -13,7 +13,7 @@ use crate::{
 
 /// A change that leaves the layout of the repository as it is. Paths are absolute.
 #[derive(Default)]
-pub(super) struct Change {
+pub(super) struct ChangedPaths {
     pub(super) documents: Vec<PathBuf>,
     pub(super) other_files: Vec<ChangedContents>,
 }
@@ -26,7 +26,7 @@ pub(super) struct ChangedContents {
     pub(super) now: Option<Vec<u8>>,
 }
 
-impl Change {
+impl ChangedPaths {
     /// Returns the change since the merge base with `revision`, or the reason why its files do not describe it.
     pub(super) fn since(
         revision: &str,

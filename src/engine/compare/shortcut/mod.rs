@@ -21,7 +21,7 @@ use std::path::{Path, PathBuf};
 
 use foldhash::HashSet;
 
-use self::change::Change;
+use self::change::ChangedPaths;
 use super::{base_pass::History, review::Comparison};
 use crate::{
     analysis::rows::{Answers, ListedClient},
@@ -58,7 +58,7 @@ impl Shortcut {
             return Err("the run is for a part of the repository");
         }
 
-        let change = Change::since(revision, &history, current)?;
+        let change = ChangedPaths::since(revision, &history, current)?;
         #[cfg_attr(not(feature = "tree-sitter"), expect(unused_variables, reason = "only code has tests"))]
         let policy = policy::inspect(request, &history.work_tree)?;
         let files = file_cache(request);

@@ -1,4 +1,4 @@
-//! Finds the files outside the requested paths that have evidence for a requested service.
+//! Finds the files outside the requested paths that have signs for a requested service.
 
 use std::{
     collections::BTreeSet,
@@ -14,9 +14,9 @@ use crate::{
     input::{
         assembly::Files,
         layout::{deployed_module, is_source_code},
-        ownership::{OwnedLine, ProjectSearch, evidence_in},
+        ownership::{OwnedLine, ProjectSearch, signs_in},
         reader::configured_module,
-        search::{Evidence, Subject, Support},
+        search::{Sign, Subject, Support},
     },
 };
 
@@ -67,9 +67,9 @@ pub(in super::super) fn files_naming_requested_services<'a>(
         );
     }
 
-    let names_module = |source: &Source, evidence: &Evidence| match &evidence.subject {
+    let names_module = |source: &Source, sign: &Sign| match &sign.subject {
         Subject::Setting { .. } => {
-            let line = OwnedLine::of(evidence, source, files);
+            let line = OwnedLine::of(sign, source, files);
             line.weakens_every_application()
                 || line.owner.modules().iter().any(|module| modules.contains(module))
         }
@@ -78,7 +78,7 @@ pub(in super::super) fn files_naming_requested_services<'a>(
     };
     let naming = parallel::map(paths, |path| {
         let source = files.scan(&path).ok()?;
-        let is_named = evidence_in(&source, files).iter().any(|evidence| names_module(&source, evidence));
+        let is_named = signs_in(&source, files).iter().any(|sign| names_module(&source, sign));
         (is_named && !files.project().is_excluded_or_test(&path)).then_some(path)
     });
     sorted_unique(naming.into_iter().flatten())

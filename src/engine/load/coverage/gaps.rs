@@ -1,4 +1,4 @@
-//! Turns the evidence that nothing accounts for into gaps, one for each client that it suggests.
+//! Turns the signs that nothing accounts for into gaps, one for each client that they suggest.
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -16,7 +16,7 @@ use crate::{
         layout::FileType,
         overlays::charts_around,
         ownership::{Owner, service_of},
-        search::{Evidence, LibraryUse, Spelling, Subject, Support},
+        search::{LibraryUse, Sign, Spelling, Subject, Support},
     },
     kafka::Role,
     model::classify::{Dialect, Kind},
@@ -28,15 +28,15 @@ const UNKNOWN_CLIENTS: &str = "settings of unknown clients";
 #[derive(Default)]
 pub(super) struct FileGaps {
     pub(super) added: Vec<Gap>,
-    /// Whether the file has evidence that only a gap for the whole file reports.
-    pub(super) has_evidence: bool,
+    /// Whether the file has a sign that only a gap for the whole file reports.
+    pub(super) has_sign: bool,
     /// The modules that its unclaimed settings name.
     pub(super) services: Vec<PathBuf>,
-    /// The offset of each piece of evidence, with the place of its gap.
+    /// The offset of each sign, with the place of its gap.
     pub(super) places: Vec<(usize, Span)>,
 }
 
-/// The evidence of one unread client.
+/// The signs of one unread client.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Group {
     /// The uses of one library in one role, by service. Files with different requirements are kept apart.
@@ -46,7 +46,7 @@ enum Group {
         role: Option<Role>,
         requirements: Vec<(String, usize)>,
     },
-    /// The evidence in the part of a file that starts at an offset.
+    /// The signs in the part of a file that starts at an offset.
     Section {
         file: usize,
         start: usize,
@@ -57,25 +57,25 @@ enum Group {
 }
 
 impl Group {
-    /// Returns the group of a piece of evidence in `file`, which is at position `at` among the unaccounted files.
-    fn of(evidence: &Evidence, at: usize, file: &LoadedFile, cache: &Files) -> Self {
+    /// Returns the group of a sign in `file`, which is at position `at` among the unaccounted files.
+    fn of(sign: &Sign, at: usize, file: &LoadedFile, cache: &Files) -> Self {
         let section = |start| Self::Section { file: at, start };
-        match &evidence.subject {
+        match &sign.subject {
             Subject::Use(used) => {
                 let path = cache.path(file.parsed.source());
                 let required = file.task.applied.project.requirements(&path);
                 Self::Library {
                     service: service_of(&path, cache),
                     library: library_name(used),
-                    role: evidence.role,
+                    role: sign.role,
                     requirements: required.iter().map(|block| (block.origin.clone(), block.offset)).collect(),
                 }
             }
-            Subject::Tool(_) | Subject::Override { .. } => section(evidence.span.start),
-            Subject::Setting { key, .. } if is_timeout(key) => section(evidence.span.start),
+            Subject::Tool(_) | Subject::Override { .. } => section(sign.span.start),
+            Subject::Setting { key, .. } if is_timeout(key) => section(sign.span.start),
             _ if unsupported_format(file).is_some() => section(usize::MAX),
             Subject::ConnectorClass => Self::Connectors { file: at },
-            _ => section(evidence.section.span.start),
+            _ => section(sign.section.span.start),
         }
     }
 }
@@ -86,50 +86,50 @@ impl FileGaps {
         let file_at = |at: usize| &files[unaccounted[at].0];
         let mut by_file: Vec<Self> = unaccounted.iter().map(|_| Self::default()).collect();
 
-        // Group the evidence by the client that it suggests. A group may span several files.
+        // Group the signs by the client that they suggest. A group may span several files.
         let mut standings = HashSet::new();
-        let mut groups = BTreeMap::<Group, Vec<(usize, &Evidence)>>::new();
+        let mut groups = BTreeMap::<Group, Vec<(usize, &Sign)>>::new();
         for (at, (_, pieces)) in unaccounted.iter().enumerate().filter(|(_, (_, pieces))| !pieces.is_empty())
         {
-            standings.extend(pieces.iter().map(|(evidence, standing)| (at, evidence.span, *standing)));
+            standings.extend(pieces.iter().map(|(sign, standing)| (at, sign.span, *standing)));
 
-            let pieces: Vec<_> = pieces.iter().map(|(evidence, _)| evidence).collect();
-            for evidence in by_file[at].add_whole_file_gap(&pieces, file_at(at), cache) {
-                groups.entry(Group::of(evidence, at, file_at(at), cache)).or_default().push((at, evidence));
+            let pieces: Vec<_> = pieces.iter().map(|(sign, _)| sign).collect();
+            for sign in by_file[at].add_whole_file_gap(&pieces, file_at(at), cache) {
+                groups.entry(Group::of(sign, at, file_at(at), cache)).or_default().push((at, sign));
             }
             by_file[at].services = modules_named_by_settings(&pieces, file_at(at), cache);
         }
 
-        // Each client gets a gap at each of its suppression comments, or else one at its best evidence.
+        // Each client gets a gap at each of its suppression comments, or else one at its best sign.
         let mut exceptions = BTreeMap::new();
         for members in groups.into_values().flat_map(split_constructions) {
             let mut places = Vec::new();
-            for &(at, evidence) in &members {
+            for &(at, sign) in &members {
                 let lines = exceptions
                     .entry(at)
                     .or_insert_with(|| lines_with_gap_exception(file_at(at).parsed.document()));
-                if let Some(span) = take_excepted_place(evidence, file_at(at), lines) {
-                    places.push((at, evidence, span));
+                if let Some(span) = take_excepted_place(sign, file_at(at), lines) {
+                    places.push((at, sign, span));
                 }
             }
             if places.is_empty() {
-                let best = members.iter().min_by_key(|(_, evidence)| rank(evidence));
-                places.extend(best.map(|&(at, evidence)| (at, evidence, evidence.span)));
+                let best = members.iter().min_by_key(|(_, sign)| rank(sign));
+                places.extend(best.map(|&(at, sign)| (at, sign, sign.span)));
             }
 
-            for &(at, evidence) in &members {
+            for &(at, sign) in &members {
                 let (.., first_place) = places[0];
-                by_file[at].places.push((evidence.span.start, first_place));
+                by_file[at].places.push((sign.span.start, first_place));
             }
 
             let role = common_role(&members);
             let has_row = members
                 .iter()
-                .any(|&(at, evidence)| standings.contains(&(at, evidence.span, Standing::UnreadClient)));
-            for (at, evidence, span) in places {
-                let mut gap = describe(evidence, file_at(at)).at(span);
-                if let Subject::Setting { key, .. } = &evidence.subject
-                    && standings.contains(&(at, evidence.span, Standing::WeakLiteral))
+                .any(|&(at, sign)| standings.contains(&(at, sign.span, Standing::UnreadClient)));
+            for (at, sign, span) in places {
+                let mut gap = describe(sign, file_at(at)).at(span);
+                if let Subject::Setting { key, .. } = &sign.subject
+                    && standings.contains(&(at, sign.span, Standing::WeakLiteral))
                 {
                     gap.reason = format!("{key} is set here, and may override a client");
                 }
@@ -139,34 +139,33 @@ impl FileGaps {
         by_file
     }
 
-    /// Assigns evidence to the gap for the whole file, if there is one. Returns the evidence that needs other gaps.
+    /// Assigns signs to the gap for the whole file, if there is one. Returns the signs that need other gaps.
     fn add_whole_file_gap<'e>(
         &mut self,
-        pieces: &[&'e Evidence],
+        pieces: &[&'e Sign],
         file: &LoadedFile,
         cache: &Files,
-    ) -> Vec<&'e Evidence> {
-        let is_tool =
-            |evidence: &Evidence| matches!(evidence.subject, Subject::Tool(_) | Subject::Override { .. });
-        let is_use = |evidence: &Evidence| matches!(evidence.subject, Subject::Use(_));
+    ) -> Vec<&'e Sign> {
+        let is_tool = |sign: &Sign| matches!(sign.subject, Subject::Tool(_) | Subject::Override { .. });
+        let is_use = |sign: &Sign| matches!(sign.subject, Subject::Use(_));
         let has_use = pieces.iter().copied().any(is_use);
         let whole = whole_file_gap(file, cache);
 
         let mut separate = Vec::new();
-        for &evidence in pieces {
-            if is_tool(evidence) {
-                separate.push(evidence);
+        for &sign in pieces {
+            if is_tool(sign) {
+                separate.push(sign);
             } else if whole.is_some() {
-                self.has_evidence = true;
-                self.places.push((evidence.span.start, Span::at(0)));
-            } else if is_use(evidence) || !has_use {
-                separate.push(evidence);
+                self.has_sign = true;
+                self.places.push((sign.span.start, Span::at(0)));
+            } else if is_use(sign) || !has_use {
+                separate.push(sign);
             }
         }
 
         // Without any other gap, a file is listed by its classification.
         if let Some(gap) = whole
-            && self.has_evidence
+            && self.has_sign
             && !file.parsed.gaps().contains(&gap)
             && (pieces.iter().copied().any(is_tool) || gap.kind == GapKind::TEMPLATE)
         {
@@ -177,9 +176,9 @@ impl FileGaps {
 }
 
 /// Returns the modules that own the settings among `pieces`, sorted.
-fn modules_named_by_settings(pieces: &[&Evidence], file: &LoadedFile, cache: &Files) -> Vec<PathBuf> {
+fn modules_named_by_settings(pieces: &[&Sign], file: &LoadedFile, cache: &Files) -> Vec<PathBuf> {
     let source = file.parsed.source();
-    let settings = pieces.iter().filter(|evidence| matches!(evidence.subject, Subject::Setting { .. }));
+    let settings = pieces.iter().filter(|sign| matches!(sign.subject, Subject::Setting { .. }));
     let mut titles = HashSet::new();
     let distinct =
         settings.filter(|setting| setting.section.title.is_empty() || titles.insert(&setting.section.title));
@@ -189,21 +188,20 @@ fn modules_named_by_settings(pieces: &[&Evidence], file: &LoadedFile, cache: &Fi
     )
 }
 
-/// Returns the role that all evidence of a client has, if there is one.
-fn common_role(members: &[(usize, &Evidence)]) -> Option<Role> {
+/// Returns the role that all signs of a client have, if there is one.
+fn common_role(members: &[(usize, &Sign)]) -> Option<Role> {
     // Streams has both a producer and a consumer.
-    let mut roles =
-        members.iter().map(|(_, evidence)| if evidence.is_topology() { None } else { evidence.role });
+    let mut roles = members.iter().map(|(_, sign)| if sign.is_topology() { None } else { sign.role });
     let first = roles.next()??;
     roles.all(|role| role == Some(first)).then_some(first)
 }
 
 /// Makes each construction of a client library its own client. Their other uses then add nothing.
-fn split_constructions(members: Vec<(usize, &Evidence)>) -> Vec<Vec<(usize, &Evidence)>> {
+fn split_constructions(members: Vec<(usize, &Sign)>) -> Vec<Vec<(usize, &Sign)>> {
     const CONSTRUCTORS: [&str; 5] =
         ["consumer", "consumerbuilder", "kafkaconsumer", "producer", "producerbuilder"];
-    let constructions = members.iter().filter(|(_, evidence)| {
-        matches!(&evidence.subject, Subject::Use(used)
+    let constructions = members.iter().filter(|(_, sign)| {
+        matches!(&sign.subject, Subject::Use(used)
             if is_client_library(used) && used.is_called && CONSTRUCTORS.contains(&&*used.name.to_lowercase()))
     });
     let constructions: Vec<_> = constructions.map(|member| vec![*member]).collect();
@@ -215,20 +213,20 @@ fn is_client_library(used: &LibraryUse) -> bool {
     used.package.is_empty() || used.library.is_some_and(|library| library.support == Support::Unread)
 }
 
-/// Ranks the evidence of one client by how well it shows that client. The lowest comes first.
-fn rank(evidence: &Evidence) -> u8 {
-    match &evidence.subject {
+/// Ranks the signs of one client by how well they show that client. The lowest comes first.
+fn rank(sign: &Sign) -> u8 {
+    match &sign.subject {
         Subject::Use(used) => u8::from(!used.is_called),
         Subject::Address { .. } => 1,
         _ => 0,
     }
 }
 
-/// Returns the place of a suppression comment that is meant for the client of `evidence`, and removes its line from
+/// Returns the place of a suppression comment that is meant for the client of `sign`, and removes its line from
 /// `lines`. The gap is reported there, so that the comment covers it whichever of the client's lines it is above.
-fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashSet<usize>) -> Option<Span> {
+fn take_excepted_place(sign: &Sign, file: &LoadedFile, lines: &mut HashSet<usize>) -> Option<Span> {
     let source = file.parsed.source();
-    let mut spans = [evidence.span].into_iter().chain(evidence.section.label);
+    let mut spans = [sign.span].into_iter().chain(sign.section.label);
     if let Some(span) = spans.find(|span| lines.remove(&source.line_at(span.start))) {
         return Some(span);
     }
@@ -237,19 +235,17 @@ fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashS
     let is_other_role = |line: usize| {
         let text = source.line_span(line).map_or_default(|span| source.text(span).to_lowercase());
         let names = |role: Role| text.contains(role.name());
-        evidence
-            .role
-            .is_some_and(|role| !names(role) && [Role::Producer, Role::Consumer].into_iter().any(names))
+        sign.role.is_some_and(|role| !names(role) && [Role::Producer, Role::Consumer].into_iter().any(names))
     };
 
     let is_unparsed = file.parsed.document().entries().len() == 0 && file.parsed.gaps().is_empty();
     let nearest = lines.iter().copied().filter(|line| is_unparsed && !is_other_role(*line));
-    let line = nearest.min_by_key(|line| (line.abs_diff(source.line_at(evidence.span.start)), *line))?;
+    let line = nearest.min_by_key(|line| (line.abs_diff(source.line_at(sign.span.start)), *line))?;
     lines.remove(&line);
     source.line_span(line).map(|span| Span::at(span.start))
 }
 
-/// Returns the gap that stands for all evidence in a file that is only known by its syntax or its product.
+/// Returns the gap that stands for all signs in a file that is only known by its syntax or its product.
 fn whole_file_gap(file: &LoadedFile, cache: &Files) -> Option<Gap> {
     let template_gap = file.parsed.gaps().into_iter().find(Gap::is_whole_template);
     if template_gap.is_some() || file.is_claimed {
@@ -295,13 +291,13 @@ fn in_code(reason: String) -> Gap {
 }
 
 /// Describes code that uses a Kafka library, although no reader found its client.
-fn describe_use(used: &LibraryUse, evidence: &Evidence, file: &LoadedFile) -> Gap {
-    let client = evidence.role.map_or("client", Role::name);
+fn describe_use(used: &LibraryUse, sign: &Sign, file: &LoadedFile) -> Gap {
+    let client = sign.role.map_or("client", Role::name);
     let unresolved = |subject: String| {
         let reason = format!("no application or file configures the {subject}");
         Gap::new(GapKind::UNRESOLVED_CLIENT, "clients configured at run time", reason)
     };
-    if evidence.is_topology() {
+    if sign.is_topology() {
         return unresolved(format!("Streams topology of this {}", used.name));
     }
 
@@ -319,8 +315,8 @@ fn describe_use(used: &LibraryUse, evidence: &Evidence, file: &LoadedFile) -> Ga
 }
 
 /// Describes the address of a broker that no client is known to use.
-fn describe_address(spelling: Spelling, evidence: &Evidence, file: &LoadedFile) -> Gap {
-    let subject = if evidence.section.is_container { "a container" } else { "the file" };
+fn describe_address(spelling: Spelling, sign: &Sign, file: &LoadedFile) -> Gap {
+    let subject = if sign.section.is_container { "a container" } else { "the file" };
     let reason = format!("{subject} has a broker's address, but no client is known to use it");
     if is_resource(file) || !matches!(spelling, Spelling::Variable | Spelling::FrameworkVariable) {
         Gap::new(GapKind::OTHER_TOOL, "clients of other tools", reason)
@@ -334,12 +330,12 @@ fn is_resource(file: &LoadedFile) -> bool {
     file.parsed.source().contains_any(&["apiVersion:"])
 }
 
-fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
+fn describe(sign: &Sign, file: &LoadedFile) -> Gap {
     const REVIEW: &str = "review them, then exclude the file";
     const LINK: &str = "link its container to the code with [[service]], or exclude the file";
-    let client = evidence.role.map_or("client", Role::name);
+    let client = sign.role.map_or("client", Role::name);
 
-    match (&evidence.subject, unsupported_format(file)) {
+    match (&sign.subject, unsupported_format(file)) {
         (Subject::Tool(tool), _) if tool.is_of_framework() => Gap::new(
             GapKind::FRAMEWORK_CLIENT,
             "clients of frameworks",
@@ -362,7 +358,7 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
                 "{tool} values or patches may configure a client; pipe `{command}` to `ackward -`, then exclude the file"
             ),
         ),
-        (Subject::Use(used), _) => describe_use(used, evidence, file),
+        (Subject::Use(used), _) => describe_use(used, sign, file),
         (Subject::Dependency(name), _) => {
             in_code(format!("the service depends on {name}, but no client was found in its code"))
         }
@@ -386,14 +382,14 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
             "a nested connector is not read; pipe its JSON to `ackward -`, then exclude the file",
         ),
         (Subject::Setting { key, spelling: Spelling::Variable | Spelling::FrameworkVariable, .. }, _) => {
-            let help = if evidence.section.is_container { format!("; {LINK}") } else { String::new() };
+            let help = if sign.section.is_container { format!("; {LINK}") } else { String::new() };
             Gap::new(
                 GapKind::UNCLAIMED_VARIABLE,
                 UNKNOWN_CLIENTS,
                 format!("{key} is set, but no client is known to receive it{help}"),
             )
         }
-        (Subject::Address { spelling, .. }, _) => describe_address(*spelling, evidence, file),
+        (Subject::Address { spelling, .. }, _) => describe_address(*spelling, sign, file),
         (Subject::Endpoint, _) if is_resource(file) => Gap::new(
             GapKind::OTHER_TOOL,
             "clients of other tools",

@@ -1,11 +1,11 @@
-//! Classifies evidence by whether it gets a gap and a row.
+//! Classifies a sign by whether it gets a gap and a row.
 
-use crate::input::search::Evidence;
+use crate::input::search::Sign;
 
-/// The evidence that gets a gap, with the index of each file.
-pub(super) type Unaccounted = Vec<(usize, Vec<(Evidence, Standing)>)>;
+/// The signs that get a gap, with the index of each file.
+pub(super) type Unaccounted = Vec<(usize, Vec<(Sign, Standing)>)>;
 
-/// The reason why a piece of evidence is reported, or why it is not.
+/// The reason why a sign is reported, or why it is not.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Standing {
     /// A listed client gets the line, or a reader's gap reports it.

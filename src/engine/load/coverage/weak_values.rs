@@ -14,8 +14,8 @@ use crate::{
         document::GapKind,
         layout::{MAIN_RESOURCES, is_source_code},
         overlays::charts_around,
-        ownership::{Owner, evidence_in},
-        search::{Evidence, SearchScope, Spelling, Subject, Weakening, search},
+        ownership::{Owner, signs_in},
+        search::{SearchScope, Sign, Spelling, Subject, Weakening, search},
     },
 };
 
@@ -40,9 +40,9 @@ pub(crate) struct WeakValue {
 }
 
 /// Returns the weak values of a text, whether or not a reader understands them.
-pub(crate) fn weak_evidence(source: &Source) -> Vec<Evidence> {
+pub(crate) fn weak_signs(source: &Source) -> Vec<Sign> {
     let mut weak = search(source, source.name(), SearchScope::Whole, &[]);
-    weak.retain(|evidence| evidence.weakening().is_some());
+    weak.retain(|sign| sign.weakening().is_some());
     // A setting and its value `read_uncommitted` are found separately.
     weak.dedup_by(|next, last| {
         next.weakening() == last.weakening()
@@ -72,31 +72,31 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
     for file in searched {
         let source = file.parsed.source();
         let has_only_gitops_values = !has_weak_line(file, cache);
-        for evidence in weak_evidence(source) {
+        for sign in weak_signs(source) {
             if has_only_gitops_values {
-                values.extend(as_chart_value(&evidence, file, inventory));
+                values.extend(as_chart_value(&sign, file, inventory));
                 continue;
             }
 
-            let has_row = listed.has_row_for(source, evidence.span);
-            let overlaid = overlaid_modules(file, evidence.span);
-            let is_candidate = if has_row { may_override(&evidence, source, cache) } else { is_unread(file) };
+            let has_row = listed.has_row_for(source, sign.span);
+            let overlaid = overlaid_modules(file, sign.span);
+            let is_candidate = if has_row { may_override(&sign, source, cache) } else { is_unread(file) };
             if !is_candidate && overlaid.is_empty() {
                 // An inferred row rests on names alone, and a chart's values may have the same names.
                 if has_row && file.parts().iter().all(is_inferred) {
                     values.extend(
-                        as_chart_value(&evidence, file, inventory).filter(|value| value.scopes.is_empty()),
+                        as_chart_value(&sign, file, inventory).filter(|value| value.scopes.is_empty()),
                     );
                 }
                 continue;
             }
             if inventory.renders.file(file.parsed.source()).is_none() {
-                let value = WeakValue::new(&evidence, source, has_row, cache);
+                let value = WeakValue::new(&sign, source, has_row, cache);
                 values.extend(
                     value.map(|value| WeakValue { scopes: [value.scopes, overlaid].concat(), ..value }),
                 );
             } else if !has_row {
-                values.extend(in_render_inputs(&evidence, file, inventory));
+                values.extend(in_render_inputs(&sign, file, inventory));
             }
         }
     }
@@ -109,7 +109,7 @@ fn has_weak_line(file: &LoadedFile, cache: &Files) -> bool {
     if is_source_code(source.file_name()) {
         return !file.parsed.gaps().is_empty();
     }
-    evidence_in(source, cache).iter().any(|evidence| evidence.weakening().is_some())
+    signs_in(source, cache).iter().any(|sign| sign.weakening().is_some())
 }
 
 /// Whether Argo CD or Flux takes values from a file. The search reports such a resource as a whole, without its lines.
@@ -118,12 +118,12 @@ fn has_gitops_values(file: &LoadedFile) -> bool {
 }
 
 /// Returns a value that can only reach an existing client through a chart or a template.
-fn as_chart_value(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Option<WeakValue> {
+fn as_chart_value(sign: &Sign, file: &LoadedFile, inventory: &Inventory) -> Option<WeakValue> {
     if inventory.renders.file(file.parsed.source()).is_some() {
         return None;
     }
 
-    let value = WeakValue::new(evidence, file.parsed.source(), false, &inventory.cache)?;
+    let value = WeakValue::new(sign, file.parsed.source(), false, &inventory.cache)?;
     Some(WeakValue { needs_reader: true, ..value })
 }
 
@@ -151,44 +151,43 @@ pub(crate) fn changes_spring_client(source: &Source) -> bool {
 }
 
 /// Whether a row's value overrides another client, as a framework's variable or an override of a chart's values does.
-fn may_override(evidence: &Evidence, source: &Source, cache: &Files) -> bool {
+fn may_override(sign: &Sign, source: &Source, cache: &Files) -> bool {
     let path = cache.path(source);
     let overrides_chart =
         |chart: &Path| file_name(&path) != "values.yaml" && !path.starts_with(chart.join("templates"));
-    matches!(evidence.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
+    matches!(sign.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
         || changes_spring_client(source)
         || charts_around(&path, cache).next().is_some_and(overrides_chart)
 }
 
 /// Returns the lines of a chart or overlay that may be the origin of a value in its output.
-fn in_render_inputs(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Vec<WeakValue> {
+fn in_render_inputs(sign: &Sign, file: &LoadedFile, inventory: &Inventory) -> Vec<WeakValue> {
     let inputs =
         inventory.renders.file(file.parsed.source()).into_iter().flat_map(|rendered| &rendered.render.inputs);
     let loaded =
         inputs.filter_map(|path| Some(inventory.files[*inventory.render_inputs.get(path)?].parsed.source()));
     let values = loaded.flat_map(|source| {
-        let same =
-            weak_evidence(source).into_iter().filter(|other| other.weakening() == evidence.weakening());
+        let same = weak_signs(source).into_iter().filter(|other| other.weakening() == sign.weakening());
         same.filter_map(|origin| WeakValue::new(&origin, source, false, &inventory.cache))
     });
     values.collect()
 }
 
 impl WeakValue {
-    fn new(evidence: &Evidence, source: &Source, has_row: bool, cache: &Files) -> Option<Self> {
-        let mut scopes = Owner::of(source, evidence.span, &evidence.section, cache).modules().to_vec();
+    fn new(sign: &Sign, source: &Source, has_row: bool, cache: &Files) -> Option<Self> {
+        let mut scopes = Owner::of(source, sign.span, &sign.section, cache).modules().to_vec();
         scopes.extend(charts_around(&cache.path(source), cache).next().map(Path::to_owned));
-        let weakening = evidence.weakening()?.clone();
+        let weakening = sign.weakening()?.clone();
         let is_variable = matches!(
-            evidence.subject,
+            sign.subject,
             Subject::Setting { spelling: Spelling::Variable | Spelling::FrameworkVariable, .. }
         );
-        let has_own_prefix = matches!(evidence.subject, Subject::Setting { spelling: Spelling::Other, .. })
+        let has_own_prefix = matches!(sign.subject, Subject::Setting { spelling: Spelling::Other, .. })
             && slash_path(&cache.path(source)).contains(MAIN_RESOURCES);
 
         Some(Self {
             file: source.name().into(),
-            span: evidence.span,
+            span: sign.span,
             weakening,
             scopes,
             has_row,

@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    effect::{Change, Effect, is_timeout},
+    effect::{LineValue, OverrideEffect, is_timeout},
     suppliers::suppliers,
 };
 use crate::{
@@ -44,7 +44,7 @@ impl Overrides {
         &mut self,
         clients: impl Iterator<Item = ClientId>,
         at: &FileSpan,
-        change: Change<'_>,
+        change: LineValue<'_>,
         is_framework_key: bool,
         files: &[LoadedFile],
         cache: &Files,
@@ -57,7 +57,7 @@ impl Overrides {
         for id in others {
             self.add(id, at, change, files, cache);
             for (line, value) in &timeouts {
-                self.add(id, line, Change { value, ..change }, files, cache);
+                self.add(id, line, LineValue { value, ..change }, files, cache);
             }
         }
         if self.changes(at, change.key).is_none() {
@@ -72,14 +72,14 @@ impl Overrides {
         &mut self,
         id: ClientId,
         at: &FileSpan,
-        change: Change<'_>,
+        change: LineValue<'_>,
         files: &[LoadedFile],
         cache: &Files,
     ) {
         let file = &files[id.file];
         let harmless = self.harmless.entry(id).or_default();
-        let Effect { settings, removes, changes_answer, changes_value } =
-            Effect::of(change, harmless, file, id);
+        let OverrideEffect { settings, removes, changes_answer, changes_value } =
+            OverrideEffect::of(change, harmless, file, id);
         if settings.is_empty() {
             return;
         }

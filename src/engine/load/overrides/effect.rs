@@ -16,7 +16,7 @@ use crate::{
 
 /// A value that a line may give to a setting.
 #[derive(Clone, Copy)]
-pub(in super::super) struct Change<'a> {
+pub(in super::super) struct LineValue<'a> {
     /// The Java client's name of the setting, or a framework's key.
     pub(in super::super) key: &'static str,
     /// The text from the start of the value.
@@ -31,7 +31,7 @@ pub(in super::super) fn is_timeout(key: &str) -> bool {
 }
 
 #[derive(Default)]
-pub(super) struct Effect {
+pub(super) struct OverrideEffect {
     /// The value under each key that takes it. Empty if the client has another role.
     pub(super) settings: Vec<(String, String)>,
     /// The guarantees that the client may lose.
@@ -40,10 +40,10 @@ pub(super) struct Effect {
     pub(super) changes_value: bool,
 }
 
-impl Effect {
+impl OverrideEffect {
     /// Tries a change on top of the `earlier` ones, which changed nothing by themselves.
     pub(super) fn of(
-        change: Change<'_>,
+        change: LineValue<'_>,
         earlier: &[(String, String)],
         file: &LoadedFile,
         id: ClientId,

@@ -8,5 +8,5 @@ mod routes;
 mod suppliers;
 
 pub(super) use collect::Overrides;
-pub(super) use effect::{Change, is_timeout};
+pub(super) use effect::{LineValue, is_timeout};
 pub(super) use names::find_named_overrides;

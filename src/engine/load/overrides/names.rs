@@ -9,7 +9,7 @@ use std::{
 use super::{
     chart_values::{TemplateLine, template_lines},
     collect::Overrides,
-    effect::Change,
+    effect::LineValue,
     routes::{Route, names_of, supplied_text},
     suppliers::suppliers,
 };
@@ -26,11 +26,10 @@ use crate::{
         frameworks::{application::config_repository_of, config_source::is_application_file},
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_source_code, split_words},
         overlays::{charts_around, values_in},
-        ownership::{OwnedLine, ProjectSearch, Reach, evidence_in, service_of},
+        ownership::{OwnedLine, ProjectSearch, Reach, service_of, signs_in},
         reader::linked_variables,
         search::{
-            Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,
-            squash,
+            Assignment, Section, Sign, Spelling, Subject, Weakening, guarantee_key, has_client_prefix, squash,
         },
     },
     kafka::{DeliveryUse, KeyId},
@@ -54,7 +53,7 @@ pub(in super::super) fn find_named_overrides(
     files: &[LoadedFile],
     renders: &Renders,
     cache: &Files,
-) -> (Overrides, Vec<(Source, Evidence)>) {
+) -> (Overrides, Vec<(Source, Sign)>) {
     let mut overrides = Overrides::default();
     let mut foreign = Vec::new();
     for (id, client) in layered_clients(files) {
@@ -144,12 +143,12 @@ impl NameSearch<'_> {
         name: &str,
         route: &Route,
         overrides: &mut Overrides,
-        foreign: &mut Vec<(Source, Evidence)>,
+        foreign: &mut Vec<(Source, Sign)>,
     ) {
         let Self { files, cache, .. } = *self;
         let search = ProjectSearch::around(&self.module, cache);
         let mut add = |at: &FileSpan, value: &str, is_tied: bool| {
-            overrides.add(self.id, at, Change { key, value, role: None, is_tied }, files, cache);
+            overrides.add(self.id, at, LineValue { key, value, role: None, is_tied }, files, cache);
         };
 
         if *route == Route::Default
@@ -176,7 +175,7 @@ impl NameSearch<'_> {
             // Code may load any file at run time, so no line of one is known to be for this client.
             let is_tied = (is_chart_value || reach == Reach::Owner) && *route != Route::LoadedFile;
             if !is_foreign {
-                for (at, value) in suppliers(&line.at, Change { key, value, role: None, is_tied }, cache) {
+                for (at, value) in suppliers(&line.at, LineValue { key, value, role: None, is_tied }, cache) {
                     add(&at, &value, is_tied);
                 }
             }
@@ -188,7 +187,7 @@ impl NameSearch<'_> {
                 let section = Arc::clone(&line.section);
                 let value = value.into();
                 let subject = Subject::Setting { key, spelling: Spelling::Variable, value, weakening };
-                foreign.push((source.clone(), Evidence { span: *span, subject, role, section }));
+                foreign.push((source.clone(), Sign { span: *span, subject, role, section }));
                 continue;
             }
 
@@ -285,28 +284,27 @@ impl NameSearch<'_> {
                 .files_with(&[], cache)
                 .into_iter()
                 .filter(|source| !source.name().contains(MAIN_SOURCES));
-            let searched = outside_code.map(|source| (evidence_in(&source, cache), source));
+            let searched = outside_code.map(|source| (signs_in(&source, cache), source));
             searched
-                .filter(|(pieces, _)| pieces.iter().any(|evidence| evidence.weakening().is_some()))
+                .filter(|(pieces, _)| pieces.iter().any(|sign| sign.weakening().is_some()))
                 .collect::<Vec<_>>()
         });
 
         for (pieces, source) in candidates.iter().filter(|(_, source)| !self.reads_file(source)) {
-            for evidence in pieces.iter() {
+            for sign in pieces.iter() {
                 let Subject::Setting { key, spelling: Spelling::Property, value, weakening: Some(_) } =
-                    &evidence.subject
+                    &sign.subject
                 else {
                     continue;
                 };
                 // A value that is above every outside source stays certain.
-                if self.client.may_override(key)
-                    && self.reach(source, evidence.span, &evidence.section).is_reached()
+                if self.client.may_override(key) && self.reach(source, sign.span, &sign.section).is_reached()
                 {
-                    let at = FileSpan { source: source.clone(), span: evidence.span };
+                    let at = FileSpan { source: source.clone(), span: sign.span };
                     overrides.add(
                         self.id,
                         &at,
-                        Change { key, value, role: evidence.role, is_tied: false },
+                        LineValue { key, value, role: sign.role, is_tied: false },
                         files,
                         cache,
                     );

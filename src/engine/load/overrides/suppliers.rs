@@ -1,6 +1,6 @@
 //! Follows an override to the lines that supply its value.
 
-use super::effect::{Change, is_timeout};
+use super::effect::{LineValue, is_timeout};
 use crate::{
     base::source::{FileSpan, Span},
     input::{
@@ -13,7 +13,7 @@ use crate::{
 
 /// Returns the weak values and timeouts that a line passes on from its chart, or from a variable such as a
 /// Dockerfile's `ARG`.
-pub(super) fn suppliers(at: &FileSpan, change: Change<'_>, files: &Files) -> Vec<(FileSpan, String)> {
+pub(super) fn suppliers(at: &FileSpan, change: LineValue<'_>, files: &Files) -> Vec<(FileSpan, String)> {
     let path = files.path(&at.source);
     let own_name = at.source.text(at.span);
     let variable =

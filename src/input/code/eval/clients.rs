@@ -10,7 +10,7 @@ use crate::base::sort::group_by_key;
 use crate::input::code::{
     ir::{Name, Passing},
     site::{CodeClient, ConfigStep, Location, MethodCall, OpenReason, RuntimeType},
-    target::{ClientTarget, Configuration, Effect, Lifecycle},
+    target::{ClientTarget, Configuration, Lifecycle, MethodEffect},
 };
 
 impl Machine<'_> {
@@ -180,8 +180,8 @@ impl Machine<'_> {
         }
 
         match (effect, call.operands) {
-            (Some(Effect::Build), _) => return Some(self.build(map)),
-            (Some(Effect::Read), _) => {
+            (Some(MethodEffect::Build), _) => return Some(self.build(map)),
+            (Some(MethodEffect::Read), _) => {
                 let settings = copy(self, map);
                 let log = &mut self.heap.maps[settings].log;
                 for (guard, _) in log.iter_mut().filter(|(_, step)| {
@@ -191,20 +191,20 @@ impl Machine<'_> {
                 }
                 return Some(SymbolicValue::Map(settings));
             }
-            (Some(Effect::Set(key)), [value]) => {
+            (Some(MethodEffect::Set(key)), [value]) => {
                 let method = Location { span: call.location.callee_span(), ..call.location.clone() };
                 // The libraries' setters reject null.
                 let checked = self.map_alternatives(&value.value, |_, value| value.non_null());
                 let value = Operand { value: checked, ..value.clone() };
                 self.put(map, &Operand::non_literal(SymbolicValue::text(key), &method), Some(&value));
             }
-            (Some(Effect::Supply(key)), [object]) => {
+            (Some(MethodEffect::Supply(key)), [object]) => {
                 self.add_step(map, ConfigStep::Supplied(key, object.location.clone()));
             }
-            (Some(Effect::Put), [key, value]) => self.put(map, key, Some(value)),
-            (Some(Effect::Open), _) => self.mark_open(map, OpenReason::UnknownMap, call.location),
-            (Some(Effect::Remove), [key]) => self.put(map, key, None),
-            (Some(Effect::Merge), parts) => self.merge_all(map, parts),
+            (Some(MethodEffect::Put), [key, value]) => self.put(map, key, Some(value)),
+            (Some(MethodEffect::Open), _) => self.mark_open(map, OpenReason::UnknownMap, call.location),
+            (Some(MethodEffect::Remove), [key]) => self.put(map, key, None),
+            (Some(MethodEffect::Merge), parts) => self.merge_all(map, parts),
             _ => {
                 self.add_option(map, call);
                 // `createConsumer(group, prefix, suffix, properties)`

@@ -7,7 +7,7 @@ use toml::{Spanned, Value};
 use crate::{
     base::source::file_name,
     input::layout::Catalog,
-    workspace::build_files::{coordinates::Coordinates, evidence::Evidence},
+    workspace::build_files::{coordinates::Coordinates, release_line::ReleaseLine},
 };
 
 /// Returns a catalogue's libraries, bundles and plugins with their accessors, such as `libs.kafka.clients`.
@@ -21,19 +21,19 @@ pub(super) fn read(
     let prefix = file_name(path).split('.').next().unwrap_or_default();
     let entry = |(group, artifact): (String, String), value: &Spanned<Value>| {
         let version = version_of(catalog, value);
-        let evidence = if let Some(kind) = Coordinates::kind(&group, &artifact)
+        let release_line = if let Some(kind) = Coordinates::kind(&group, &artifact)
             && let Some((version, at, name)) = &version
         {
             let label = if artifact.is_empty() { &group } else { &artifact };
             let guess_reason = name.is_some_and(&is_overridden).then_some("the settings script overrides it");
             Some(
-                Evidence::new(kind, label, version, path, line_of(text, *at), *name)
+                ReleaseLine::new(kind, label, version, path, line_of(text, *at), *name)
                     .mark_as_guess(guess_reason),
             )
         } else {
             None
         };
-        Coordinates { group, artifact, has_version: version.is_some(), evidence }
+        Coordinates { group, artifact, has_version: version.is_some(), release_line }
     };
 
     let libraries = catalog.libraries().into_iter().map(|library| {

@@ -8,10 +8,10 @@ use crate::{
     input::layout::{GradleProject, GradleStatement},
     workspace::build_files::{
         coordinates::Coordinates,
-        evidence::{ArtifactKind, Evidence},
         libraries::{
             CLIENTS, KAFKA_GROUP, Library, SPRING_BOOT_PLUGIN, may_depend_on_clients, may_manage_clients,
         },
+        release_line::{ArtifactKind, ReleaseLine},
     },
 };
 
@@ -53,7 +53,7 @@ pub(super) struct Declaration {
 
 #[derive(Clone, Debug)]
 pub(super) enum GradleVersion {
-    Known(Evidence),
+    Known(ReleaseLine),
     /// The name of a library or BOM that is not in the version table.
     Unlisted(String),
     /// No version is declared, so another declaration must provide one.
@@ -208,13 +208,13 @@ impl GradleCollector<'_> {
         coordinates: &Coordinates,
         mut declaration: Declaration,
     ) {
-        let Coordinates { group, artifact, has_version, evidence } = coordinates;
+        let Coordinates { group, artifact, has_version, release_line } = coordinates;
         if artifact.is_empty() {
             return self.add_plugin(group, declaration);
         }
 
         let is_bom = statement.has_word(&["platform", "enforcedPlatform", "mavenBom"]);
-        let has_release = evidence.as_ref().and_then(Evidence::newest_release).is_some();
+        let has_release = release_line.as_ref().and_then(ReleaseLine::newest_release).is_some();
         let kind = ArtifactKind::of(group, artifact)
             .filter(|kind| has_release || !matches!(kind, ArtifactKind::Fork));
         if kind.is_none()
@@ -231,15 +231,16 @@ impl GradleCollector<'_> {
                     Some((word, statement.descendants().find_map(|inner| inner.offset_after(word))?))
                 });
                 let rich_evidence = rich.map(|(word, at)| {
-                    let mut evidence = self.sources.variables.version_after(script.index, at, kind, artifact);
+                    let mut release_line =
+                        self.sources.variables.version_after(script.index, at, kind, artifact);
                     declaration.is_strict |= word == "strictly";
                     if word == "prefer" {
-                        evidence.version.insert_str(0, "+!!");
+                        release_line.version.insert_str(0, "+!!");
                     }
-                    evidence
+                    release_line
                 });
                 rich_evidence
-                    .or_else(|| evidence.clone())
+                    .or_else(|| release_line.clone())
                     .map_or(GradleVersion::Missing, GradleVersion::Known)
             }
             None if is_bom && may_manage_clients(group, artifact) => {
@@ -250,14 +251,14 @@ impl GradleCollector<'_> {
             None => GradleVersion::Missing,
         };
 
-        if let GradleVersion::Known(evidence) = &mut declaration.version {
+        if let GradleVersion::Known(release_line) = &mut declaration.version {
             let is_forced = |inner: GradleStatement<'_>| {
                 inner.has_word(&["force", "isForce"]) && inner.has_word(&["true"])
             };
             declaration.is_strict |=
-                evidence.version.ends_with("!!") || statement.descendants().any(is_forced);
+                release_line.version.ends_with("!!") || statement.descendants().any(is_forced);
             if declaration.usage == Usage::ImportedBom {
-                self.apply_property(evidence);
+                self.apply_property(release_line);
             }
         }
 
@@ -295,7 +296,7 @@ impl GradleCollector<'_> {
     }
 
     /// Returns the platform that Micronaut's plugin adds, taking its version from a build variable.
-    fn micronaut_platform(&self) -> Option<Evidence> {
+    fn micronaut_platform(&self) -> Option<ReleaseLine> {
         let kind = || Some(ArtifactKind::Library(Library::named("micronaut")?));
         let names = ["micronautVersion", "libs.versions.micronaut"];
         names.iter().find_map(|name| self.sources.variables.version_in_variable(name, kind()?, "Micronaut"))
@@ -313,20 +314,21 @@ impl GradleCollector<'_> {
         let declared = inline
             .chain(aliases.iter().map(|alias| &alias.coordinates))
             .filter(is_plugin)
-            .find_map(|plugin| plugin.evidence.clone());
+            .find_map(|plugin| plugin.release_line.clone());
         let plugin = boot_plugin.clone().or(declared);
 
-        let version = plugin.map_or(GradleVersion::Unlisted(SPRING_BOOT_PLUGIN.into()), |mut evidence| {
-            if declaration.usage != Usage::Constraint {
-                self.apply_property(&mut evidence);
-            }
-            GradleVersion::Known(evidence)
-        });
+        let version =
+            plugin.map_or(GradleVersion::Unlisted(SPRING_BOOT_PLUGIN.into()), |mut release_line| {
+                if declaration.usage != Usage::Constraint {
+                    self.apply_property(&mut release_line);
+                }
+                GradleVersion::Known(release_line)
+            });
         self.declarations.all.push(Declaration { version, ..declaration.clone() });
     }
 
     /// Overrides a BOM's Kafka version with a project property, as Spring's dependency management does.
-    fn apply_property(&self, bom: &mut Evidence) {
+    fn apply_property(&self, bom: &mut ReleaseLine) {
         let library = bom.framework.as_ref().and_then(|framework| Library::named(framework.library));
         let Some(name) = library.map_or(Some("kafka.version"), |library| library.property) else { return };
 
@@ -345,9 +347,9 @@ impl GradleCollector<'_> {
 
         let literal = variables
             .version_in_variable(name, ArtifactKind::Clients, CLIENTS)
-            .filter(|evidence| evidence.path.extension() != Some("toml".as_ref()));
-        if let Some(evidence) = literal.or(assigned) {
-            *bom = evidence;
+            .filter(|release_line| release_line.path.extension() != Some("toml".as_ref()));
+        if let Some(release_line) = literal.or(assigned) {
+            *bom = release_line;
         }
     }
 

@@ -18,7 +18,7 @@ use self::{
     declarations::{Declaration, Declarations, GradleScope, GradleVersion, Usage},
     sources::{Directories, GradleSources, catalogs_in, scripts_in},
 };
-use super::{coordinates::Coordinates, evidence::Evidence, files::BuildFileCache, locks};
+use super::{coordinates::Coordinates, files::BuildFileCache, locks, release_line::ReleaseLine};
 use crate::{
     base::source::{file_name, normalize_path},
     input::layout::{Comments, GRADLE_SETTINGS, Script, project_path},
@@ -36,7 +36,12 @@ pub(super) struct GradleProjects {
 impl GradleProjects {
     /// Detects the release of the project in a directory. Falls back to the releases of its subprojects, and
     /// then to any version in its files.
-    pub(super) fn read(&mut self, directory: &Path, top: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
+    pub(super) fn read(
+        &mut self,
+        directory: &Path,
+        top: &Path,
+        files: &mut BuildFileCache,
+    ) -> Vec<ReleaseLine> {
         let locked = locks::read_gradle(directory, files);
         if !locked.is_empty() {
             return locked;
@@ -50,11 +55,11 @@ impl GradleProjects {
             let directories = subprojects(directory, files);
             directories.iter().filter_map(|subproject| self.resolve_release(subproject, top, files)).collect()
         };
-        let resolved = Evidence::first_understood(
+        let resolved = ReleaseLine::first_understood(
             iter::once(project_release).chain(iter::once_with(subproject_releases)),
         );
         if resolved.is_empty() {
-            fallback_evidence(&GradleSources::read(directory, top, files, &mut self.directories))
+            fallback_lines(&GradleSources::read(directory, top, files, &mut self.directories))
         } else {
             resolved
         }
@@ -65,7 +70,7 @@ impl GradleProjects {
         directory: &Path,
         top: &Path,
         files: &mut BuildFileCache,
-    ) -> Option<Evidence> {
+    ) -> Option<ReleaseLine> {
         let local = self.declarations(directory, top, files);
         let mut applicable = local.all.clone();
 
@@ -135,14 +140,15 @@ impl GradleProjects {
         directory: &Path,
         top: &Path,
         files: &mut BuildFileCache,
-    ) -> Vec<Evidence> {
+    ) -> Vec<ReleaseLine> {
         let declarations = self.declarations(directory, top, files);
         let applied = declarations.all.iter().filter_map(|declaration| match &declaration.version {
-            GradleVersion::Known(evidence) => Some(evidence.clone()),
+            GradleVersion::Known(release_line) => Some(release_line.clone()),
             _ => None,
         });
         let sources = GradleSources::read(directory, top, files, &mut self.directories);
-        let declared = declared_coordinates(&sources).filter_map(|coordinates| coordinates.evidence.clone());
+        let declared =
+            declared_coordinates(&sources).filter_map(|coordinates| coordinates.release_line.clone());
         applied.chain(declared).collect()
     }
 }
@@ -157,9 +163,9 @@ fn declared_coordinates(sources: &GradleSources) -> impl DoubleEndedIterator<Ite
 
 /// Returns the highest declared version as a guess, or else the lines that mention Kafka. This is the
 /// fallback if no project appears to use a version.
-fn fallback_evidence(sources: &GradleSources) -> Vec<Evidence> {
-    let declared = declared_coordinates(sources).filter_map(Coordinates::release_evidence);
-    if let Some(highest) = Evidence::highest(declared) {
+fn fallback_lines(sources: &GradleSources) -> Vec<ReleaseLine> {
+    let declared = declared_coordinates(sources).filter_map(Coordinates::release_line);
+    if let Some(highest) = ReleaseLine::highest(declared) {
         return vec![highest.mark_as_guess(Some("no project is seen to use it"))];
     }
     let scripts = sources.scripts.iter().filter(|script| script.owner == sources.directory);

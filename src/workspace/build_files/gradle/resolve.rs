@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use super::declarations::{Declaration, GradleVersion, Usage};
-use crate::workspace::build_files::{evidence::Evidence, libraries::CLIENTS};
+use crate::workspace::build_files::{libraries::CLIENTS, release_line::ReleaseLine};
 
 /// Resolves the kafka-clients release on the runtime class path, falling back to the other class paths.
-pub(super) fn resolve_release(declarations: &[Declaration], is_managed: bool) -> Option<Evidence> {
+pub(super) fn resolve_release(declarations: &[Declaration], is_managed: bool) -> Option<ReleaseLine> {
     let has_runtime =
         declarations.iter().any(|declared| declared.scope.is_runtime && may_bring_clients(declared));
     let visible: Vec<_> =
@@ -31,7 +31,7 @@ fn may_bring_clients(declared: &Declaration) -> bool {
     declared.usage == Usage::Dependency && !declared.excludes_clients
 }
 
-fn select_clients_version(declarations: &[&Declaration], is_managed: bool) -> Option<Evidence> {
+fn select_clients_version(declarations: &[&Declaration], is_managed: bool) -> Option<ReleaseLine> {
     let declarations_of = |artifact: &str| {
         declarations.iter().copied().filter(|declared| declared.artifact == artifact).collect::<Vec<_>>()
     };
@@ -52,12 +52,12 @@ fn select_clients_version(declarations: &[&Declaration], is_managed: bool) -> Op
 
     match (selected, boot.map(|boot| &boot.version)) {
         (None, Some(GradleVersion::Known(boot))) => Some(boot.clone()),
-        (Some(GradleVersion::Known(evidence)), Some(GradleVersion::Known(boot)))
-            if needs_bom && evidence.says != boot.says =>
+        (Some(GradleVersion::Known(release_line)), Some(GradleVersion::Known(boot)))
+            if needs_bom && release_line.says != boot.says =>
         {
-            Some(evidence.mark_as_guess(Some("Spring Boot may manage another version")))
+            Some(release_line.mark_as_guess(Some("Spring Boot may manage another version")))
         }
-        (Some(GradleVersion::Known(evidence)), _) => Some(evidence),
+        (Some(GradleVersion::Known(release_line)), _) => Some(release_line),
         _ => None,
     }
 }
@@ -105,10 +105,10 @@ fn select_version(
     let Some(deciding) = deciding else { return unlisted.cloned().map(GradleVersion::Unlisted) };
 
     let candidates = levels[deciding].iter().filter_map(|version| match version {
-        GradleVersion::Known(evidence) => Some(evidence),
+        GradleVersion::Known(release_line) => Some(release_line),
         _ => None,
     });
-    let highest = Evidence::highest(candidates.clone())?;
+    let highest = ReleaseLine::highest(candidates.clone())?;
 
     let all_agree = |versions: &[&GradleVersion]| {
         versions
@@ -127,6 +127,6 @@ fn select_version(
     Some(GradleVersion::Known(highest.mark_as_guess(guess_reason)))
 }
 
-fn is_dynamic_version(evidence: &Evidence) -> bool {
-    evidence.version.contains(['[', '(', ']', '+']) || evidence.version.starts_with("latest.")
+fn is_dynamic_version(release_line: &ReleaseLine) -> bool {
+    release_line.version.contains(['[', '(', ']', '+']) || release_line.version.starts_with("latest.")
 }

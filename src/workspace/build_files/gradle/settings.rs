@@ -4,8 +4,8 @@ use crate::{
     input::layout::{Catalog, GradleScript, GradleStatement},
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
-        evidence::Evidence,
         libraries::SPRING_BOOT_PLUGIN,
+        release_line::ReleaseLine,
     },
 };
 
@@ -18,7 +18,7 @@ pub(super) struct SettingsScript<'a> {
 
 impl SettingsScript<'_> {
     /// Returns the version of Spring Boot's plugin in a rule such as `if (requested.id.id == "…") useVersion(v)`.
-    pub(super) fn boot_plugin_version(&self) -> Option<Evidence> {
+    pub(super) fn boot_plugin_version(&self) -> Option<ReleaseLine> {
         let text = Some(self.model.text.text()).filter(|text| text.contains("eachPlugin"))?;
 
         let ids = self.model.text.literals_from(0).filter(|id| id.text == SPRING_BOOT_PLUGIN);
@@ -122,7 +122,7 @@ impl SettingsScript<'_> {
         // A block such as `{ strictly(…) }` changes how Gradle chooses between versions.
         let is_plain = at.is_some_and(|at| !text[at..].trim_start_matches([')', ' ']).starts_with('{'));
         let has_version = call.starts_with("version");
-        let evidence = match Coordinates::kind(group, artifact) {
+        let release_line = match Coordinates::kind(group, artifact) {
             Some(kind) if has_version => {
                 let label = if artifact.is_empty() { group } else { artifact };
                 let version = self.variables.version_after(self.index, at.unwrap_or(end), kind, label);
@@ -133,7 +133,7 @@ impl SettingsScript<'_> {
             }
             _ => None,
         };
-        Coordinates { group: group.into(), artifact: artifact.into(), has_version, evidence }
+        Coordinates { group: group.into(), artifact: artifact.into(), has_version, release_line }
     }
 
     /// Returns the text and the end of each string before a statement's first block.

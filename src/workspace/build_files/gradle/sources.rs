@@ -16,7 +16,7 @@ use crate::{
         Catalog, GRADLE_SETTINGS, GradleScript, GradleStatement, PLUGIN_SOURCES, Script,
         parse_gradle_properties,
     },
-    workspace::build_files::evidence::Evidence,
+    workspace::build_files::release_line::ReleaseLine,
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
         files::BuildFileCache,
@@ -35,7 +35,7 @@ pub(super) struct GradleSources {
     /// The named dependency coordinates defined in version catalogues and variables.
     pub(super) aliases: Vec<Alias>,
     /// The version that a rule in the settings script gives Spring Boot's plugin. It overrides a declared one.
-    pub(super) boot_plugin: Option<Evidence>,
+    pub(super) boot_plugin: Option<ReleaseLine>,
 }
 
 pub(super) struct VisibleScript {
@@ -66,7 +66,7 @@ struct GradleDirectory {
     variables: Scripts,
     scripts: Vec<ParsedScript>,
     aliases: Vec<Alias>,
-    boot_plugin: Option<Evidence>,
+    boot_plugin: Option<ReleaseLine>,
 }
 
 /// The parts of a script that are the same for every project.

@@ -9,8 +9,8 @@ use std::{
 };
 
 use super::{
-    evidence::{ArtifactKind, DeclaredRelease, Evidence},
     libraries::Library,
+    release_line::{ArtifactKind, DeclaredRelease, ReleaseLine},
 };
 use crate::{
     base::source::normalize_path,
@@ -22,7 +22,7 @@ use crate::{
 
 /// Detects the releases of the POM in a directory. A POM with modules has no code, so those of its modules that use Kafka
 /// come first, and its other modules last.
-pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
+pub(super) fn read(directory: &Path, files: &Files) -> Vec<ReleaseLine> {
     let path = directory.join(POM);
     let Some(project) = MavenProject::read(&path, files) else {
         return Vec::from_iter(invalid_pom(&path, files));
@@ -34,7 +34,7 @@ pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
     let releases_of = |group: Vec<&MavenProject>| {
         group.into_iter().flat_map(|project| releases_per_profile(project, files)).collect()
     };
-    let releases = Evidence::first_understood(groups.into_iter().map(releases_of));
+    let releases = ReleaseLine::first_understood(groups.into_iter().map(releases_of));
 
     let is_certain =
         releases.iter().any(|release| release.says != DeclaredRelease::Unclear && !release.is_guess);
@@ -45,13 +45,13 @@ pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
 }
 
 /// Returns the syntax error of a POM that exists.
-fn invalid_pom(path: &Path, files: &Files) -> Option<Evidence> {
+fn invalid_pom(path: &Path, files: &Files) -> Option<ReleaseLine> {
     let (line, cause) = Pom::syntax_error(&files.scan(path).ok()?.whole_text())?;
-    Some(Evidence::invalid_xml(path, line, &cause))
+    Some(ReleaseLine::invalid_xml(path, line, &cause))
 }
 
 /// Returns the syntax error that ends the chain of a project's parents. Such a parent would otherwise pass for an external one.
-fn invalid_parent(project: &MavenProject, files: &Files) -> Option<Evidence> {
+fn invalid_parent(project: &MavenProject, files: &Files) -> Option<ReleaseLine> {
     let (child, parent) = project.external_parent()?;
     let path = normalize_path(child.path.parent()?.join(parent.relative_path.as_ref()?));
     invalid_pom(&if files.file_system().is_directory(&path) { path.join(POM) } else { path }, files)
@@ -82,7 +82,7 @@ fn modules_of(project: &MavenProject, directory: &Path, files: &Files) -> Vec<Ma
 
 /// Resolves the release with the default profiles, and then with each profile in turn. The active profile
 /// depends on Maven's command line, which is unknown.
-fn releases_per_profile(project: &MavenProject, files: &Files) -> Vec<Evidence> {
+fn releases_per_profile(project: &MavenProject, files: &Files) -> Vec<ReleaseLine> {
     let variants = iter::once(project.with_default_profiles()).chain(project.with_each_profile());
     let releases: Vec<_> = variants.filter_map(|variant| resolve::resolve_release(&variant, files)).collect();
     let is_any_unclear = releases.iter().any(|release| release.says == DeclaredRelease::Unclear);
@@ -91,7 +91,7 @@ fn releases_per_profile(project: &MavenProject, files: &Files) -> Vec<Evidence> 
 }
 
 /// Returns the framework versions that the POM in `directory` declares as dependencies, imports or parents.
-pub(super) fn frameworks(directory: &Path, files: &Files) -> Vec<Evidence> {
+pub(super) fn frameworks(directory: &Path, files: &Files) -> Vec<ReleaseLine> {
     let Some(project) = MavenProject::read(&directory.join(POM), files) else { return Vec::new() };
     let mut versions = Vec::new();
     for pom in &project.chain {
@@ -101,7 +101,7 @@ pub(super) fn frameworks(directory: &Path, files: &Files) -> Vec<Evidence> {
         let parent = pom.parent.iter().map(|parent| (&parent.group, &parent.artifact, &parent.version));
         versions.extend(dependencies.chain(parent).filter_map(|(group, artifact, version)| {
             let library = Library::of(group, artifact).or_else(|| Library::binder_bom(group, artifact))?;
-            Some(project.evidence(pom, version, artifact, ArtifactKind::Library(library)))
+            Some(project.release_line(pom, version, artifact, ArtifactKind::Library(library)))
         }));
     }
     versions
@@ -120,8 +120,8 @@ mod tests {
         let files = files(texts);
         let found: Vec<String> = read(Path::new("app"), &files.layout)
             .iter()
-            .map(|evidence| {
-                format!("{}:{}", crate::base::source::slash_path(&evidence.path), evidence.reason())
+            .map(|release_line| {
+                format!("{}:{}", crate::base::source::slash_path(&release_line.path), release_line.reason())
             })
             .collect();
         found.join(" | ")

@@ -9,14 +9,14 @@ use crate::{
     input::assembly::Files,
     input::layout::{ElementText, ExpandedPomValue, MavenProject, Parent, Pom, PomDependency},
     workspace::build_files::{
-        evidence::{ArtifactKind, DeclaredRelease, Evidence},
         libraries::{
             CLIENTS, KAFKA_GROUP, Library, depends_directly, may_depend_on_clients, may_manage_clients,
         },
+        release_line::{ArtifactKind, DeclaredRelease, ReleaseLine},
     },
 };
 
-pub(super) fn resolve_release(project: &MavenProject, files: &Files) -> Option<Evidence> {
+pub(super) fn resolve_release(project: &MavenProject, files: &Files) -> Option<ReleaseLine> {
     let direct = project.dependencies().find(|(_, dependency)| dependency.is_artifact(KAFKA_GROUP, CLIENTS));
     if let Some((pom, dependency)) = direct
         && let Some(declared) = declared_version(project, pom, dependency, ArtifactKind::Clients)
@@ -40,7 +40,8 @@ pub(super) fn resolve_release(project: &MavenProject, files: &Files) -> Option<E
     let ManagedVersion { version, unread, spring_boot_1, .. } =
         ManagedVersion::of(project, KAFKA_GROUP, CLIENTS, files);
     let resolved = version.or_else(|| nearest_transitive_release(project, files));
-    let is_unclear = resolved.as_ref().is_none_or(|evidence| evidence.says == DeclaredRelease::Unclear);
+    let is_unclear =
+        resolved.as_ref().is_none_or(|release_line| release_line.says == DeclaredRelease::Unclear);
     let release = if is_unclear { spring_boot_1.or(resolved) } else { resolved };
     Some(release?.mark_as_guess(unread.map(|name| format!("{name} may manage another version"))))
 }
@@ -63,7 +64,7 @@ fn declared_version(
     pom: &Pom,
     dependency: &PomDependency,
     kind: ArtifactKind,
-) -> Option<Evidence> {
+) -> Option<ReleaseLine> {
     let is_inherited = |version: &&ElementText| {
         if dependency.artifact != CLIENTS {
             return false;
@@ -75,19 +76,19 @@ fn declared_version(
             .is_some_and(|name| version.text == format!("${{{name}}}") && project.property(name).is_none())
     };
     let version = dependency.version.as_ref().filter(|version| !is_inherited(version))?;
-    Some(project.evidence(pom, version, &dependency.artifact, kind))
+    Some(project.release_line(pom, version, &dependency.artifact, kind))
 }
 
 /// The result of looking up one artifact in `<dependencyManagement>`.
 #[derive(Default)]
 struct ManagedVersion {
-    version: Option<Evidence>,
+    version: Option<ReleaseLine>,
     excludes_clients: bool,
     /// An unknown parent or BOM that takes precedence over `version`.
     unread: Option<String>,
     /// The release implied by a Spring Boot 1 BOM. It is only a fallback, because that BOM manages
     /// spring-kafka but not kafka-clients.
-    spring_boot_1: Option<Evidence>,
+    spring_boot_1: Option<ReleaseLine>,
     /// The BOMs of the repository that have been searched.
     visited: HashSet<PathBuf>,
 }
@@ -156,7 +157,7 @@ impl ManagedVersion {
         let name = Library::of(group, artifact).and_then(|library| library.property);
         if let Some((name, (owner, text))) = name.and_then(|name| Some((name, lookup(project, name)?))) {
             self.version =
-                self.version.take().map(|_| project.evidence(owner, text, name, ArtifactKind::Clients));
+                self.version.take().map(|_| project.release_line(owner, text, name, ArtifactKind::Clients));
         }
     }
 
@@ -170,11 +171,11 @@ impl ManagedVersion {
     ) {
         match ArtifactKind::of(group, artifact).filter(|kind| kind.is_bom()) {
             Some(kind) => {
-                let evidence = project.evidence(pom, version, artifact, kind);
-                if group == "org.springframework.boot" && evidence.version.starts_with("1.") {
-                    self.spring_boot_1 = Some(evidence);
+                let release_line = project.release_line(pom, version, artifact, kind);
+                if group == "org.springframework.boot" && release_line.version.starts_with("1.") {
+                    self.spring_boot_1 = Some(release_line);
                 } else {
-                    self.version = Some(evidence);
+                    self.version = Some(release_line);
                 }
             }
             None if may_manage_clients(group, artifact) => {
@@ -189,7 +190,7 @@ impl ManagedVersion {
 struct DependencyPath {
     artifact: String,
     /// The release that the dependency implies, or `None` if it is not a known library.
-    evidence: Option<Evidence>,
+    release_line: Option<ReleaseLine>,
     /// Whether the artifact is known to depend on kafka-clients directly.
     is_direct: bool,
     /// The minimum depth of kafka-clients in the dependency tree along this path.
@@ -199,15 +200,16 @@ struct DependencyPath {
 }
 
 /// Returns the release from the nearest dependency in the tree. At equal depth, the first one declared wins.
-fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<Evidence> {
+fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<ReleaseLine> {
     let candidates = find_candidates(project, |_| true, files);
-    let with_evidence = || candidates.iter().filter_map(|path| Some((path, path.evidence.as_ref()?)));
-    let recognised = with_evidence().filter(|(_, evidence)| evidence.says != DeclaredRelease::Unclear);
-    let (winner, evidence) =
-        recognised.min_by_key(|(path, _)| !path.is_direct).or_else(|| with_evidence().next())?;
+    let with_lines = || candidates.iter().filter_map(|path| Some((path, path.release_line.as_ref()?)));
+    let recognised = with_lines().filter(|(_, release_line)| release_line.says != DeclaredRelease::Unclear);
+    let (winner, release_line) =
+        recognised.min_by_key(|(path, _)| !path.is_direct).or_else(|| with_lines().next())?;
 
-    let differs =
-        |other: &&DependencyPath| other.evidence.as_ref().is_none_or(|other| other.says != evidence.says);
+    let differs = |other: &&DependencyPath| {
+        other.release_line.as_ref().is_none_or(|other| other.says != release_line.says)
+    };
     let competing = candidates.iter().take_while(|other| !(winner.is_direct && std::ptr::eq(*other, winner)));
 
     // Dependency management also applies to the intermediate artifacts of a longer path.
@@ -221,7 +223,7 @@ fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<E
         .map(|path| &path.artifact)
         .chain(between.map(|entry| &entry.artifact))
         .next();
-    Some(evidence.clone().mark_as_guess(conflict.map(|name| format!("{name} may bring another version"))))
+    Some(release_line.clone().mark_as_guess(conflict.map(|name| format!("{name} may bring another version"))))
 }
 
 /// Finds the dependencies that may pull in kafka-clients, searching breadth first through the build's
@@ -266,7 +268,7 @@ fn find_candidates(
                 } else if may_depend_on_clients(group, artifact) {
                     candidates.push(DependencyPath {
                         artifact: artifact.clone(),
-                        evidence: None,
+                        release_line: None,
                         is_direct: false,
                         depth: level + 1,
                         position,
@@ -304,7 +306,7 @@ fn find_candidates(
                 || project.undefined_version(pom, dependency.line, format!("{artifact} has no version here"));
             candidates.push(DependencyPath {
                 artifact: artifact.clone(),
-                evidence: Some(version.unwrap_or_else(missing)),
+                release_line: Some(version.unwrap_or_else(missing)),
                 is_direct: depends_directly(group, artifact),
                 depth: level + usize::from(artifact != CLIENTS),
                 position,
@@ -318,29 +320,29 @@ fn find_candidates(
 
 impl MavenProject {
     /// Expands a version from one of the project's POMs and derives its kafka-clients release.
-    pub(super) fn evidence(
+    pub(super) fn release_line(
         &self,
         pom: &Pom,
         version: &ElementText,
         artifact: &str,
         kind: ArtifactKind,
-    ) -> Evidence {
+    ) -> ReleaseLine {
         match self.interpolate(&version.text, &pom.path, version.line) {
             Some(ExpandedPomValue { text, path, line, property }) => {
-                Evidence::new(kind, artifact, &text, path, line, property.as_deref())
+                ReleaseLine::new(kind, artifact, &text, path, line, property.as_deref())
             }
             None => self.undefined_version(pom, version.line, format!("{artifact} is {}", version.text)),
         }
     }
 
     /// Creates evidence that the release is unknown because the version is defined outside the repository.
-    pub(super) fn undefined_version(&self, pom: &Pom, line: usize, description: String) -> Evidence {
+    pub(super) fn undefined_version(&self, pom: &Pom, line: usize, description: String) -> ReleaseLine {
         let reason = match self.external_parent() {
             Some((_, Parent { group, artifact, .. })) => {
                 format!("the parent {group}:{artifact} is not in this repository")
             }
             None => "the version is not specified in this repository".into(),
         };
-        Evidence::unclear(ArtifactKind::Clients, &pom.path, line, description, &reason)
+        ReleaseLine::unclear(ArtifactKind::Clients, &pom.path, line, description, &reason)
     }
 }

@@ -37,7 +37,7 @@ const LOADS_SERDES_ON_DEMAND: Version = release!("3.0.0");
 
 /// The effect of a class that Streams cannot use.
 #[derive(Clone, Copy)]
-enum Effect {
+enum ClassFailure {
     /// The class does not exist, which `StreamsConfig` detects.
     RefusesToStart,
     FailsWhenLoaded,
@@ -58,21 +58,21 @@ pub(in crate::analysis::rule) fn check_classes(cx: &mut FileContext<'_>) {
 /// Reports a class that does not exist, unless [`check_classes`] already reports it.
 pub(in crate::analysis::rule) fn report_missing_class(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
     if diagnose_unusable_class(entry, cx.clients).is_none() {
-        report(cx, entry, Effect::RefusesToStart, "", cx.clients);
+        report(cx, entry, ClassFailure::RefusesToStart, "", cx.clients);
     }
 }
 
 fn report(
     cx: &mut FileContext<'_>,
     entry: ClientEntry<'_>,
-    effect: Effect,
+    effect: ClassFailure,
     intended: &str,
     releases: VersionSet,
 ) {
     let (variant, severity, outcome) = match effect {
-        Effect::RefusesToStart => (Variant::Missing, Severity::Error, Outcome::RefusesToStart),
-        Effect::FailsWhenLoaded => (Variant::Default, Severity::Error, Outcome::FailsLater),
-        Effect::FailsIfUsed => (Variant::IfUsed, Severity::Warning, Outcome::FailsLater),
+        ClassFailure::RefusesToStart => (Variant::Missing, Severity::Error, Outcome::RefusesToStart),
+        ClassFailure::FailsWhenLoaded => (Variant::Default, Severity::Error, Outcome::FailsLater),
+        ClassFailure::FailsIfUsed => (Variant::IfUsed, Severity::Warning, Outcome::FailsLater),
     };
     cx.report_at(FileRule::StreamsClassUnusable, entry)
         .only_on(releases)
@@ -81,23 +81,23 @@ fn report(
         .arg(Argument::Meant, intended);
 }
 
-fn effect_of(entry: ClientEntry<'_>, version: Version) -> Effect {
+fn effect_of(entry: ClientEntry<'_>, version: Version) -> ClassFailure {
     // This key has the type STRING, so Streams does not look for its class at start-up.
     if entry.key == "windowed.inner.class.serde" {
-        return Effect::FailsIfUsed;
+        return ClassFailure::FailsIfUsed;
     }
     // A name without its package, such as `StringSerde`, is no class either.
     let class = entry.trimmed_marked_value();
     if !class.starts_with("org.apache.kafka.")
         || missing_class_exception(Framework::Streams, class, version).is_some()
     {
-        return Effect::RefusesToStart;
+        return ClassFailure::RefusesToStart;
     }
 
     match entry.key.rsplit_once(".serde") {
-        Some((_, ".inner")) => Effect::FailsIfUsed,
-        Some((_, "")) if version >= LOADS_SERDES_ON_DEMAND => Effect::FailsIfUsed,
-        _ => Effect::FailsWhenLoaded,
+        Some((_, ".inner")) => ClassFailure::FailsIfUsed,
+        Some((_, "")) if version >= LOADS_SERDES_ON_DEMAND => ClassFailure::FailsIfUsed,
+        _ => ClassFailure::FailsWhenLoaded,
     }
 }
 

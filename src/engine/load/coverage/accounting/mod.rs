@@ -1,4 +1,4 @@
-//! Decides which evidence the listed clients account for.
+//! Decides which signs the listed clients account for.
 
 mod libraries;
 
@@ -21,7 +21,7 @@ use crate::{
     engine::{
         load::{
             loaded::{LoadedFile, layered_clients},
-            overrides::{Change, Overrides, is_timeout},
+            overrides::{LineValue, Overrides, is_timeout},
         },
         request::file_request::FileRequest,
     },
@@ -34,7 +34,7 @@ use crate::{
         overlays::{charts_around, patches_in},
         ownership::{OwnedLine, Owner, includes, service_of},
         reader::{is_read_as_code, linked_variables},
-        search::{Evidence, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash},
+        search::{Sign, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash},
     },
     kafka::Role,
     model::classify::Kind,
@@ -74,15 +74,15 @@ struct Searched<'a> {
 }
 
 impl<'a> Accounting<'a> {
-    /// Returns the evidence that nothing accounts for, and the files that only say how to connect.
+    /// Returns the signs that nothing accounts for, and the files that only say how to connect.
     pub(super) fn unaccounted(
         files: &'a [LoadedFile],
-        evidence_by_file: BTreeMap<usize, Vec<Evidence>>,
+        signs_by_file: BTreeMap<usize, Vec<Sign>>,
         overrides: &mut Overrides,
         request: &'a FileRequest,
         cache: &'a Files,
     ) -> (Unaccounted, Vec<usize>) {
-        let mut remaining: Unaccounted = evidence_by_file
+        let mut remaining: Unaccounted = signs_by_file
             .into_iter()
             .map(|(index, pieces)| (index, pieces.into_iter().map(|piece| (piece, UnreadClient)).collect()))
             .collect();
@@ -99,12 +99,12 @@ impl<'a> Accounting<'a> {
         (remaining, only_connecting.collect())
     }
 
-    /// Decides the standing of one round's evidence, and removes the evidence that gets no gap.
+    /// Decides the standing of one round's signs, and removes the signs that get no gap.
     fn run_round(&mut self, round: u8, remaining: &mut Unaccounted, overrides: &mut Overrides) {
         let Self { files, cache, .. } = *self;
         let mut unread = Vec::new();
         for (index, pieces) in remaining {
-            if !pieces.iter().any(|(evidence, _)| round_of(evidence) == round) {
+            if !pieces.iter().any(|(sign, _)| round_of(sign) == round) {
                 continue;
             }
             let file = &files[*index];
@@ -113,17 +113,16 @@ impl<'a> Accounting<'a> {
                 Searched { file, gaps: file.parsed.gaps(), patches: patches_in(&path, cache), path };
 
             let mut unread_roles = Roles::new();
-            for (evidence, standing) in pieces.iter_mut().filter(|(evidence, _)| round_of(evidence) == round)
-            {
-                *standing = self.standing_of(evidence, &searched, overrides);
+            for (sign, standing) in pieces.iter_mut().filter(|(sign, _)| round_of(sign) == round) {
+                *standing = self.standing_of(sign, &searched, overrides);
                 if *standing != UnreadClient {
                     continue;
                 }
-                if matches!(evidence.subject, Subject::Use(_)) {
-                    self.unread_libraries.insert((service_of(&searched.path, cache), evidence.role));
+                if matches!(sign.subject, Subject::Use(_)) {
+                    self.unread_libraries.insert((service_of(&searched.path, cache), sign.role));
                 }
-                if !matches!(evidence.subject, Subject::Tool(tool) if tool.is_shipper()) {
-                    unread_roles.insert(evidence.role);
+                if !matches!(sign.subject, Subject::Tool(tool) if tool.is_shipper()) {
+                    unread_roles.insert(sign.role);
                 }
             }
 
@@ -141,7 +140,7 @@ impl<'a> Accounting<'a> {
             unread.push((searched.path, unread_roles));
         }
 
-        // The unread clients of this round account for the weaker evidence of later rounds.
+        // The unread clients of this round account for the weaker signs of later rounds.
         for (path, roles) in unread {
             self.listed.add_roles(&path, &roles, cache);
         }
@@ -150,7 +149,7 @@ impl<'a> Accounting<'a> {
 
     fn new(
         files: &'a [LoadedFile],
-        evidence_by_file: &Unaccounted,
+        signs_by_file: &Unaccounted,
         request: &'a FileRequest,
         cache: &'a Files,
     ) -> Self {
@@ -164,24 +163,22 @@ impl<'a> Accounting<'a> {
             clients.entry(service).or_default().push(id);
         }
 
-        let with_camel = services_with_camel(files, evidence_by_file, cache);
-        let with_evidence = evidence_by_file
+        let with_camel = services_with_camel(files, signs_by_file, cache);
+        let with_signs = signs_by_file
             .iter()
             .filter(|(_, pieces)| !pieces.is_empty())
             .map(|(index, pieces)| (&files[*index], pieces));
 
         let mut imports = HashMap::<_, bool>::new();
-        for (file, pieces) in with_evidence.clone() {
-            for (import, _) in
-                pieces.iter().filter(|(evidence, _)| matches!(evidence.subject, Subject::Import))
-            {
+        for (file, pieces) in with_signs.clone() {
+            for (import, _) in pieces.iter().filter(|(sign, _)| matches!(sign.subject, Subject::Import)) {
                 let service = service_of(&cache.path(file.parsed.source()), cache);
                 *imports.entry(service).or_default() |= import.role.is_some();
             }
         }
         imports.retain(|_, names_client| !*names_client);
 
-        let listed = Listed::new(files, with_evidence.map(|(file, _)| file.parsed.source().name()), cache);
+        let listed = Listed::new(files, with_signs.map(|(file, _)| file.parsed.source().name()), cache);
         Self {
             listed,
             files,
@@ -197,55 +194,50 @@ impl<'a> Accounting<'a> {
         }
     }
 
-    fn standing_of(
-        &self,
-        evidence: &Evidence,
-        searched: &Searched<'_>,
-        overrides: &mut Overrides,
-    ) -> Standing {
+    fn standing_of(&self, sign: &Sign, searched: &Searched<'_>, overrides: &mut Overrides) -> Standing {
         let Searched { file, path, .. } = searched;
-        let line = file.parsed.source().whole_line(evidence.span.start);
+        let line = file.parsed.source().whole_line(sign.span.start);
 
         // A saved window must see each timeout, even if a gap for the whole file or patch already reports it.
-        if let Subject::Setting { key, spelling, .. } = &evidence.subject
+        if let Subject::Setting { key, spelling, .. } = &sign.subject
             && is_timeout(key)
-            && !self.is_unused_by_framework(evidence, *spelling, searched)
+            && !self.is_unused_by_framework(sign, *spelling, searched)
             && (*spelling == Spelling::FrameworkVariable
                 || self.listed.uses(file.parsed.source(), line).is_none())
         {
-            self.record_override(evidence, searched, overrides);
+            self.record_override(sign, searched, overrides);
         }
 
         // No gap of a reader accounts for these subjects.
-        match &evidence.subject {
+        match &sign.subject {
             Subject::Tool(_) | Subject::Override { .. } => return UnreadClient,
             Subject::Import => return Unused,
             // The reader of source code does not know what a system property reaches.
             Subject::Setting { spelling: Spelling::Property, .. }
                 if is_read_as_code(file_name(path)) && !is_module_file(file_name(path)) =>
             {
-                return self.record_override(evidence, searched, overrides);
+                return self.record_override(sign, searched, overrides);
             }
             _ => {}
         }
 
         if searched.is_reported_whole()
-            || searched.patches.iter().any(|patch| patch.contains(evidence.span.start))
+            || searched.patches.iter().any(|patch| patch.contains(sign.span.start))
         {
             return Read;
         }
 
-        match &evidence.subject {
+        match &sign.subject {
             Subject::Setting { spelling, .. } => self
-                .read_setting(evidence, *spelling, line, searched)
-                .unwrap_or_else(|| self.record_override(evidence, searched, overrides)),
-            Subject::Address { spelling, .. } => self.address(evidence, *spelling, line, searched),
+                .read_setting(sign, *spelling, line, searched)
+                .unwrap_or_else(|| self.record_override(sign, searched, overrides)),
+            Subject::Address { spelling, .. } => self.address(sign, *spelling, line, searched),
             Subject::ConnectorClass | Subject::Endpoint if self.is_used(line, searched) => Read,
             Subject::ConnectorClass if file.has_clients() && file.parsed.document().has_parse_error() => Read,
-            Subject::Binding | Subject::Functions => self.binding(evidence, searched),
+            Subject::Binding | Subject::Functions => self.binding(sign, searched),
             Subject::Use(_) if searched.has_gap_in(line) => Read,
-            Subject::Use(_) if evidence.is_topology() => self.topology(searched),
-            Subject::Use(used) if self.accounts_for_use(used, evidence.role, searched) => Read,
+            Subject::Use(_) if sign.is_topology() => self.topology(searched),
+            Subject::Use(used) if self.accounts_for_use(used, sign.role, searched) => Read,
             Subject::Dependency(name) if self.accounts_for_dependency(name, searched) => Harmless,
             _ => UnreadClient,
         }
@@ -258,7 +250,7 @@ impl<'a> Accounting<'a> {
     /// Returns the standing of a setting that a reader has seen.
     fn read_setting(
         &self,
-        evidence: &Evidence,
+        sign: &Sign,
         spelling: Spelling,
         line: Span,
         searched: &Searched<'_>,
@@ -276,29 +268,29 @@ impl<'a> Accounting<'a> {
             return Some(Unused);
         }
         // Beside prefixed clients, a bare `retries` is the application's own.
-        if source.text(evidence.span) == "retries"
+        if source.text(sign.span) == "retries"
             && file.classification.parts.iter().any(|part| part.is_prefixed)
         {
             return Some(Unused);
         }
-        self.is_unused_by_framework(evidence, spelling, searched).then_some(Unused)
+        self.is_unused_by_framework(sign, spelling, searched).then_some(Unused)
     }
 
     /// Offers a setting to the clients of its owner, unless some clients are known to read its name.
     fn record_override(
         &self,
-        evidence: &Evidence,
+        sign: &Sign,
         Searched { file, path, .. }: &Searched<'_>,
         overrides: &mut Overrides,
     ) -> Standing {
-        let Subject::Setting { key, spelling, value, .. } = &evidence.subject else { return UnreadClient };
-        let at = FileSpan { source: file.parsed.source().clone(), span: evidence.span };
-        let line = OwnedLine::of(evidence, &at.source, self.cache);
+        let Subject::Setting { key, spelling, value, .. } = &sign.subject else { return UnreadClient };
+        let at = FileSpan { source: file.parsed.source().clone(), span: sign.span };
+        let line = OwnedLine::of(sign, &at.source, self.cache);
         let owner = &line.owner;
 
         let is_framework_key = spelling.is_of_framework();
         let is_tied = is_framework_key && matches!(**owner, Owner::Modules(_));
-        let change = Change { key, value, role: evidence.role, is_tied };
+        let change = LineValue { key, value, role: sign.role, is_tied };
         if is_framework_key || overrides.changes(&at, change.key).is_none() {
             let reached =
                 self.clients.iter().filter(|(service, _)| line.reach(service, self.cache).is_reached());
@@ -309,7 +301,7 @@ impl<'a> Accounting<'a> {
         if **owner == Owner::OtherService {
             return UnreadClient;
         }
-        let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), evidence.role));
+        let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), sign.role));
         match overrides.changes(&at, change.key) {
             Some(true) if overrides.is_weak_literal(&at) => WeakLiteral,
             Some(true) => Override,
@@ -328,29 +320,23 @@ impl<'a> Accounting<'a> {
         matches!(owner, Owner::Modules(modules) if !modules.iter().any(is_checked))
     }
 
-    fn address(
-        &self,
-        evidence: &Evidence,
-        spelling: Spelling,
-        line: Span,
-        searched: &Searched<'_>,
-    ) -> Standing {
+    fn address(&self, sign: &Sign, spelling: Spelling, line: Span, searched: &Searched<'_>) -> Standing {
         let source = searched.file.parsed.source();
-        let section = &evidence.section;
+        let section = &sign.section;
         let path = &searched.path;
         let cache = self.cache;
 
         if self.is_used(if section.label.is_some() { section.span } else { line }, searched) {
             return Read;
         }
-        if self.is_unused_by_framework(evidence, spelling, searched) {
+        if self.is_unused_by_framework(sign, spelling, searched) {
             return Unused;
         }
         if is_source_code(source.file_name()) || self.is_of_unlisted_consumer(line, searched) {
             return UnreadClient;
         }
 
-        let owner = Owner::of(source, evidence.span, section, cache);
+        let owner = Owner::of(source, sign.span, section, cache);
         // The clients of a module that was not requested are not known.
         let has_client =
             |module: &PathBuf| !self.request.covers(module) || self.has_related_client(module, None);
@@ -387,17 +373,13 @@ impl<'a> Accounting<'a> {
         }
 
         // A chart deploys a workload, and a pipeline names its input or output.
-        if *owner != Owner::Unspecified
-            || chart.is_some()
-            || evidence.role.is_some()
-            || self.clients.is_empty()
-        {
+        if *owner != Owner::Unspecified || chart.is_some() || sign.role.is_some() || self.clients.is_empty() {
             return UnreadClient;
         }
         Mention
     }
 
-    fn binding(&self, evidence: &Evidence, Searched { file, path, .. }: &Searched<'_>) -> Standing {
+    fn binding(&self, sign: &Sign, Searched { file, path, .. }: &Searched<'_>) -> Standing {
         let source = file.parsed.source();
         let service = service_of(path, self.cache);
         if !Dependencies::transitive(&service, self.cache).has_library(&["binder-kafka", "stream-kafka"]) {
@@ -405,11 +387,11 @@ impl<'a> Accounting<'a> {
         }
         // The applications that include a library are only known if its whole build was requested.
         let is_partial = build_root(path, self.cache).is_some_and(|root| !self.request.covers(root));
-        if matches!(evidence.subject, Subject::Functions) {
+        if matches!(sign.subject, Subject::Functions) {
             let is_missing = !is_partial && !self.listed.has_client(&service, None);
             return if is_missing { UnreadClient } else { Read };
         }
-        if evidence.role.is_some() && (is_partial || self.listed.feeds_client(source)) {
+        if sign.role.is_some() && (is_partial || self.listed.feeds_client(source)) {
             return Read;
         }
         if file.is_claimed && (self.listed.feeds_client(source) || is_application_file(source.file_name())) {
@@ -449,14 +431,9 @@ impl<'a> Accounting<'a> {
     }
 
     /// Whether a framework's reader has seen a property or variable, and found that no client gets it.
-    fn is_unused_by_framework(
-        &self,
-        evidence: &Evidence,
-        spelling: Spelling,
-        searched: &Searched<'_>,
-    ) -> bool {
+    fn is_unused_by_framework(&self, sign: &Sign, spelling: Spelling, searched: &Searched<'_>) -> bool {
         let Searched { file, path, .. } = searched;
-        let line = file.parsed.source().line_at(evidence.span.start);
+        let line = file.parsed.source().line_at(sign.span.start);
         let is_property = || {
             let key = file.parsed.document().entry_on(line).map(|entry| entry.key.to_ascii_lowercase());
             // Quarkus writes `env.vars` into the manifest that it generates.
@@ -529,15 +506,11 @@ impl<'a> Accounting<'a> {
     }
 }
 
-fn services_with_camel(
-    files: &[LoadedFile],
-    evidence_by_file: &Unaccounted,
-    cache: &Files,
-) -> HashSet<PathBuf> {
+fn services_with_camel(files: &[LoadedFile], signs_by_file: &Unaccounted, cache: &Files) -> HashSet<PathBuf> {
     let rows = layered_clients(files).filter(|(_, client)| Host::Camel.is_source_of(&client.metadata));
-    let endpoints = evidence_by_file.iter().filter(|(_, pieces)| {
-        pieces.iter().any(|(evidence, _)| matches!(evidence.subject, Subject::Endpoint))
-    });
+    let endpoints = signs_by_file
+        .iter()
+        .filter(|(_, pieces)| pieces.iter().any(|(sign, _)| matches!(sign.subject, Subject::Endpoint)));
     let sources = endpoints.map(|(index, _)| files[*index].parsed.source());
     sources
         .chain(rows.map(|(_, client)| &client.file))
@@ -548,13 +521,13 @@ fn services_with_camel(
 const ADDRESSES_ROUND: u8 = 4;
 const LAST_ROUND: u8 = 6;
 
-/// Returns the round in which a piece of evidence is accounted for. The surest evidence of a client comes first.
-fn round_of(evidence: &Evidence) -> u8 {
-    match &evidence.subject {
-        Subject::Use(_) if evidence.is_topology() => LAST_ROUND,
+/// Returns the round in which a sign is accounted for. The surest sign of a client comes first.
+fn round_of(sign: &Sign) -> u8 {
+    match &sign.subject {
+        Subject::Use(_) if sign.is_topology() => LAST_ROUND,
         Subject::Use(used) if used.library.is_some_and(|library| library.support == Support::Read) => 2,
         Subject::Setting { .. } => 1,
-        Subject::Address { .. } if evidence.section.is_container => 3,
+        Subject::Address { .. } if sign.section.is_container => 3,
         Subject::Address { .. } => ADDRESSES_ROUND,
         Subject::Dependency(_) => 5,
         Subject::Functions => 3,

@@ -62,7 +62,7 @@ pub enum DeclaredRelease {
 /// The readers for all build tools produce this type, so their results can be ranked together and the user
 /// can be shown why a release was chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Evidence {
+pub struct ReleaseLine {
     /// The path of the build file.
     pub path: PathBuf,
     /// The 1-based line number.
@@ -85,7 +85,7 @@ pub struct Evidence {
     pub(crate) is_invalid: bool,
 }
 
-impl Evidence {
+impl ReleaseLine {
     /// Creates the evidence of a POM that cannot be parsed.
     pub(super) fn invalid_xml(path: &Path, line: usize, cause: &str) -> Self {
         Self {
@@ -267,9 +267,12 @@ impl Evidence {
         lines.retain(|line| weight(line) == best);
 
         let mut unique: Vec<Self> = Vec::new();
-        for evidence in lines {
-            if unique.iter().all(|other| (other.says, other.is_guess) != (evidence.says, evidence.is_guess)) {
-                unique.push(evidence);
+        for release_line in lines {
+            if unique
+                .iter()
+                .all(|other| (other.says, other.is_guess) != (release_line.says, release_line.is_guess))
+            {
+                unique.push(release_line);
             }
         }
         unique
