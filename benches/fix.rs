@@ -42,7 +42,7 @@ fn main() {
         assert!(bytes == before || bytes == after, "{index} is neither what it was nor what it has to be");
         bytes == after
     });
-    println!("killed after 0.4 s: {done} of {FILES} files mended, the others untouched");
+    println!("killed after 0.4 s: {done} of {FILES} files fixed, the others untouched");
 
     let start = Instant::now();
     assert!(fix_command(directory.path()).status().unwrap().code().is_some());

@@ -41,7 +41,7 @@ pub(super) fn write_rule(
         ("status", format!("RuleStatus::{:?}", rule.status)),
         ("policy", format!("&[{}]", comma_list(&rule.policy, |flag| format!("PolicyFlag::{flag:?}")))),
         ("roles", format!("&[{}]", comma_list(&rule.roles, |role| format!("Role::{role:?}")))),
-        ("clients", format!("VersionSet::from_bits({:#x})", java_release_bits(vocabulary, rule))),
+        ("java_releases", format!("VersionSet::from_bits({:#x})", java_release_bits(vocabulary, rule))),
         (
             "other_releases",
             format!("VersionSet::from_other_bits({:#x})", other_release_bits(vocabulary, rule)),

@@ -127,7 +127,7 @@ struct PendingClient<'a> {
 
 impl PendingClient<'_> {
     fn resolve(&self, keys: Option<&[KeyId]>) -> Vec<ClientOfFile<'_>> {
-        ClientOfFile::resolve(&self.config, self.applied.releases_for(self.config.client).clients, keys)
+        ClientOfFile::resolve(&self.config, self.applied.releases_for(self.config.client).releases, keys)
     }
 
     /// Finds the results that differ on other patch releases of a partial version such as `3.0`.

@@ -116,7 +116,7 @@ fn describe_release(release: &ReleaseSelection, applied: &FileSettings) -> [Stri
         ReleaseOrigin::Settings if applied.certainty.is_exact => applied.settings.client.by.to_string(),
         _ => release.because.to_string(),
     };
-    [release.clients.to_string(), origin]
+    [release.releases.to_string(), origin]
 }
 
 /// Returns the name, the prefixes and the layers of a client.

@@ -117,7 +117,7 @@ pub enum Error {
     /// A file that cannot be replaced with its new contents.
     #[cfg(feature = "system")]
     #[error("{}: {}", escaped(.path), describe_write_error(.error))]
-    Mend {
+    Replace {
         /// The display path.
         path: String,
         /// The cause of the failure.

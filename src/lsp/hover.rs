@@ -37,20 +37,20 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
     for (config, releases) in clients.configs() {
         for target in targets_at(document, config.client, position) {
             let secrets = Secrets::of_client(config.client);
-            for version in releases.clients.iter() {
+            for version in releases.releases.iter() {
                 page.add_target(&config, &target, version, &secrets);
             }
 
             let library = releases
-                .clients
+                .releases
                 .family()
-                .format_with_library(render::format_releases(releases.clients, VersionSet::ALL));
+                .format_with_library(render::format_releases(releases.releases, VersionSet::ALL));
             merge_line(
                 &mut page.notes,
                 markup.text(&format!("{library} ({})", releases.because)),
-                releases.clients,
+                releases.releases,
             );
-            all_releases = all_releases.union(releases.clients);
+            all_releases = all_releases.union(releases.releases);
             range = Some(target.range);
         }
     }

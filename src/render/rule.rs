@@ -102,7 +102,7 @@ pub fn write_list_json(rules: &[&Rule], out: &mut dyn Write) -> io::Result<()> {
             groups: rule.groups.iter().map(|group| group.name()).collect(),
             roles: rule.roles.iter().map(|role| role.name()).collect(),
             clients: rule
-                .clients
+                .java_releases
                 .runs()
                 .into_iter()
                 .map(|(first, last)| [first.to_string(), last.to_string()])

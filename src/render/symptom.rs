@@ -57,7 +57,7 @@ pub(crate) fn write(
 
     if audience.is_none() {
         let rules = symptom.linked_rules().map(|rule| {
-            let releases = format_releases_by_family(rule.clients);
+            let releases = format_releases_by_family(rule.java_releases);
             if releases.is_empty() { rule.id.into() } else { format!("{} ({releases})", rule.id) }
         });
         write_section("rules that find a cause (ackward explain RULE)", rules, style, out)?;

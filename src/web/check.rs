@@ -13,7 +13,7 @@ use crate::{
     base::{source::Source, version::Family, vfs::Memory},
     engine::{
         check::entry::Check,
-        lint,
+        error,
         load::reading::Reading,
         notices::NoNotices,
         request::{
@@ -118,7 +118,7 @@ impl PastedFile {
         }
     }
 
-    fn prepare_input(&self, releases: &str) -> Result<Reading, lint::Error> {
+    fn prepare_input(&self, releases: &str) -> Result<Reading, error::Error> {
         Reading::prepare_in(Arc::new(Memory::default()), &self.scope(releases), &mut NoNotices)
     }
 
@@ -127,12 +127,12 @@ impl PastedFile {
         &self,
         releases: &str,
         render: impl FnOnce(Vec<ClientOfFile<'_>>) -> T,
-    ) -> Result<T, lint::Error> {
+    ) -> Result<T, error::Error> {
         let files = self.prepare_input(releases)?.read(&mut NoNotices);
         let mut configs = Vec::new();
         for (task, parsed) in &files {
             for config in ClientConfig::all(parsed, &task.classify(parsed), task.applied.complete) {
-                configs.push((task.applied.releases_for(config.client).clients, config));
+                configs.push((task.applied.releases_for(config.client).releases, config));
             }
         }
         let clients =

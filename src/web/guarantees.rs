@@ -44,7 +44,7 @@ pub(super) fn list(task: &Task, parsed: &ParsedFile) -> Vec<ClientGuarantees> {
     let file = File { id: FileId(0), parsed, classification: &classification };
     let target = CheckTarget {
         is_role_given: task.applied.role.is_some(),
-        ..CheckTarget::new(file, task.applied.clients)
+        ..CheckTarget::new(file, task.applied.releases)
     };
     list_clients(&target, &Context::default().options(task), RowDetail::Guarantees)
         .into_iter()

@@ -21,11 +21,11 @@ fn real_report() -> Report {
 static REAL: LazyLock<Finding> = LazyLock::new(|| real_report().findings.remove(0));
 
 /// Returns a producer's file with these contents.
-pub(crate) fn file(source: Source, clients: VersionSet) -> ReportedFile {
+pub(crate) fn file(source: Source, releases: VersionSet) -> ReportedFile {
     let mut file = real_report().files[FileId(0)].clone();
     file.parsed = read(source).into();
     file.role_because = String::new();
-    file.clients = clients;
+    file.clients = releases;
     file.client_because = "".into();
     file
 }

@@ -51,7 +51,7 @@ pub struct Finding {
     /// the file itself.
     pub inner: Vec<InnerClient>,
     /// The checked releases to which the finding applies.
-    pub clients: VersionSet,
+    pub releases: VersionSet,
     /// A one-line message: the value first, then its effect on the client.
     pub message: Message,
     /// A short label to display under the highlighted text.
@@ -120,7 +120,7 @@ impl Finding {
             keys: Vec::new(),
             roles: vec![Role::Shared],
             inner: Vec::new(),
-            clients: VersionSet::NONE,
+            releases: VersionSet::NONE,
             message: Message::default(),
             label: None,
             related: Vec::new(),

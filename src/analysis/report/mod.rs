@@ -128,7 +128,7 @@ pub struct ReportedFile {
     /// The reason why the file was assigned its role.
     pub role_because: String,
     /// The client releases that the file was checked against.
-    pub clients: VersionSet,
+    pub releases: VersionSet,
     /// The reason why the releases in `clients` were chosen.
     pub client_because: Arc<str>,
     /// Whether the file's project lets suppression comments excuse findings.
@@ -155,7 +155,7 @@ impl ReportedFile {
             role: classification.kind.name(),
             roles: classification.roles(),
             role_because: classification.because.clone(),
-            clients: VersionSet::one(release),
+            releases: VersionSet::one(release),
             client_because: Arc::clone(client_because),
             allows_comments: true,
             public_spans: Vec::new(),

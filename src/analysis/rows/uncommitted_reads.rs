@@ -109,7 +109,7 @@ fn finding_on_release(
         keys: vec![name.into()],
         roles: vec![Role::Consumer],
         inner: Vec::from_iter(inner),
-        clients: VersionSet::one(client.effective.version),
+        releases: VersionSet::one(client.effective.version),
         ..bare_finding(
             rule(rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS)?,
             file,
@@ -178,8 +178,8 @@ fn may_need_manual_commits(client: &ResolvedClient<'_>) -> bool {
 /// Adds a release to the finding of the newer ones. One from before transactions is left out, because it needs other
 /// advice.
 fn add_older_release(mut finding: Finding, older: &Finding) -> Finding {
-    if !older.clients.overlaps(releases!("0.9.0.0"..="0.10.2.2")) {
-        finding.clients = finding.clients.union(older.clients);
+    if !older.releases.overlaps(releases!("0.9.0.0"..="0.10.2.2")) {
+        finding.releases = finding.releases.union(older.releases);
         finding.fix.take_if(|fix| older.fix.as_ref() != Some(fix));
     }
     finding

@@ -27,10 +27,10 @@ use crate::{
     },
 };
 
-/// Checks a file against the releases in `clients` and returns its findings. The file's classification is
+/// Checks a file against the releases in `releases` and returns its findings. The file's classification is
 /// trusted as if the user had specified the role.
-pub fn check(file: &File<'_>, clients: VersionSet, options: &Options) -> Vec<Finding> {
-    deduplicate(check_each_client(&CheckTarget::new(*file, clients), options), file.parsed)
+pub fn check(file: &File<'_>, releases: VersionSet, options: &Options) -> Vec<Finding> {
+    deduplicate(check_each_client(&CheckTarget::new(*file, releases), options), file.parsed)
 }
 
 /// Checks each client of a file. A mistake that several clients share produces one finding per client.

@@ -109,21 +109,21 @@ fn classification_in_branch(subject: ClassifiedClient<'_>, entry: ClientEntry<'_
 fn run_rules(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
     let Some(input) = RuleInput::of(target, options) else { return Vec::new() };
     let client = input.client;
-    let clients = target.releases;
+    let releases = target.releases;
     if input.role.client().is_none() && !options.complete && is_blank(client) {
         return Vec::new();
     }
 
     let mut collector = Collector::default();
-    let check = &mut FileContext { file: &input, clients, options, findings: &mut collector };
-    if is_java(clients) {
-        native::run_file_rules(&input, clients, options, check.findings);
+    let check = &mut FileContext { file: &input, releases, options, findings: &mut collector };
+    if is_java(releases) {
+        native::run_file_rules(&input, releases, options, check.findings);
         // In a UTF-16 file, no key can be read. The encoding explains every missing key, so skip these checks.
         if !client.is_utf16() {
-            check_inner_clients(&input, clients, options, check.findings);
-            check.clients = input.java_client_releases(clients);
+            check_inner_clients(&input, releases, options, check.findings);
+            check.releases = input.java_client_releases(releases);
             run_client_rules(check);
-            pairs::check_shared_file(&input, options, check.clients, check.findings);
+            pairs::check_shared_file(&input, options, check.releases, check.findings);
         }
     } else {
         run_client_rules(check);
@@ -162,12 +162,12 @@ fn is_java(releases: VersionSet) -> bool {
 /// the library's names.
 fn run_client_rules(check: &mut FileContext<'_>) {
     let file = check.file;
-    let clients = check.clients;
+    let checked = check.releases;
     let options = check.options;
 
     for settings in &file.views {
         let candidates =
-            if is_java(clients) { triggered_rules(file, settings) } else { family_checks::shared_rules() };
+            if is_java(checked) { triggered_rules(file, settings) } else { family_checks::shared_rules() };
         let rules: Vec<(&'static Rule, VersionSet)> = candidates
             .and(options.rules)
             .iter()
@@ -175,7 +175,7 @@ fn run_client_rules(check: &mut FileContext<'_>) {
             .map(|rule| (rule, rule.releases()))
             .collect();
 
-        for version in clients.iter().rev() {
+        for version in checked.iter().rev() {
             let Some(effective) = &settings.resolve_known_settings(version, options.complete) else {
                 continue;
             };

@@ -69,22 +69,22 @@ pub(super) struct Collector {
 }
 
 impl Collector {
-    /// Adds a finding for the releases in `clients`, merging it with an equal finding of the same rule and
+    /// Adds a finding for the releases in `releases`, merging it with an equal finding of the same rule and
     /// location. Callers start with the newest release, so that its message comes first.
     pub(super) fn add(
         &mut self,
         rule: &'static Rule,
         grade: Grade,
         site: FindingSite,
-        clients: VersionSet,
+        releases: VersionSet,
         texts: impl FnOnce() -> Rendered,
     ) {
         let location = (rule.id, site.file, site.at.clone());
         let latest = self.last_index.get(&location).copied();
         if let Some(index) = latest.and_then(|last| self.find_equal(last, grade, &site)) {
             let finding = &mut self.findings[index];
-            let earlier_releases = finding.clients;
-            add_keys_and_releases(finding, site.keys, clients);
+            let earlier_releases = finding.releases;
+            add_keys_and_releases(finding, site.keys, releases);
             if has_constant_texts(rule) {
                 return;
             }
@@ -97,8 +97,8 @@ impl Collector {
             let mut texts = texts();
             finding.add_corrections(&std::mem::take(&mut texts.corrections));
             match messages.iter_mut().find(|(_, other)| *other == texts) {
-                Some((releases, _)) => *releases = releases.union(clients),
-                None => messages.push((clients, texts)),
+                Some((earlier, _)) => *earlier = earlier.union(releases),
+                None => messages.push((releases, texts)),
             }
             return;
         }
@@ -113,7 +113,7 @@ impl Collector {
             keys: site.keys,
             roles: site.roles,
             inner: site.inner.into_iter().collect(),
-            clients,
+            releases,
             ..texts().into_finding(rule, site.file, site.at)
         });
     }
@@ -184,9 +184,9 @@ impl Collector {
                 (other.severity, other.outcome) == (finding.severity, finding.outcome)
                     && other.keys.first() == finding.keys.first()
                     && other.message == finding.message
-                    && (other.clients == finding.clients
-                        || other.clients.intersection(releases_with_roles(&finding.roles))
-                            == finding.clients.intersection(releases_with_roles(&other.roles)))
+                    && (other.releases == finding.releases
+                        || other.releases.intersection(releases_with_roles(&finding.roles))
+                            == finding.releases.intersection(releases_with_roles(&other.roles)))
             };
 
             let candidates = by_location.entry((finding.rule, finding.file, finding.at.clone())).or_default();
@@ -195,7 +195,7 @@ impl Collector {
                 let new_roles: Vec<_> =
                     finding.roles.iter().filter(|role| !other.roles.contains(role)).copied().collect();
                 other.roles.extend(new_roles);
-                add_keys_and_releases(other, finding.keys, finding.clients);
+                add_keys_and_releases(other, finding.keys, finding.releases);
             } else {
                 candidates.push(shared.len());
                 shared.push(finding);
@@ -224,7 +224,7 @@ impl Collector {
             for index in earlier.iter() {
                 let first = &mut merged[*index];
                 if first.message == finding.message {
-                    first.clients = first.clients.union(finding.clients);
+                    first.releases = first.releases.union(finding.releases);
                     first.severity = first.severity.max(finding.severity);
                     first.outcome = first.outcome.min(finding.outcome);
                     let new_clients: Vec<_> = finding
@@ -235,11 +235,11 @@ impl Collector {
                         .collect();
                     first.inner.extend(new_clients);
                 }
-                finding.clients = finding.clients.difference(first.clients);
+                finding.releases = finding.releases.difference(first.releases);
             }
 
             // The finding remains for the releases that no earlier one covers.
-            if !finding.clients.is_empty() {
+            if !finding.releases.is_empty() {
                 earlier.push(merged.len());
                 merged.push(finding);
             }
@@ -255,9 +255,9 @@ impl Collector {
         }
 
         let mut reported: HashMap<RuleLocation, VersionSet> = HashMap::default();
-        for Finding { rule, file, at, clients, .. } in &self.findings {
-            let releases = reported.entry((rule, *file, at.clone())).or_insert(VersionSet::NONE);
-            *releases = releases.union(*clients);
+        for Finding { rule, file, at, releases, .. } in &self.findings {
+            let all = reported.entry((rule, *file, at.clone())).or_insert(VersionSet::NONE);
+            *all = all.union(*releases);
         }
 
         for finding in &mut self.findings {
@@ -266,12 +266,12 @@ impl Collector {
             for better in yields(finding) {
                 for (file, at) in &locations {
                     if let Some(clients) = reported.get(&(better, *file, at.clone())) {
-                        finding.clients = finding.clients.difference(*clients);
+                        finding.releases = finding.releases.difference(*clients);
                     }
                 }
             }
         }
-        self.findings.retain(|finding| !finding.clients.is_empty());
+        self.findings.retain(|finding| !finding.releases.is_empty());
     }
 
     /// Merges each syntax finding into the client failure that it causes. The failure inherits its help and
@@ -313,7 +313,7 @@ impl Collector {
                 {
                     continue;
                 }
-                explained = explained.union(refusal.clients);
+                explained = explained.union(refusal.releases);
 
                 let remedy = match &cause.advice.remedy {
                     Some(remedy) => format!("{}; {remedy}", cause.message),
@@ -328,8 +328,8 @@ impl Collector {
             }
 
             // The cause remains a finding on the releases where it explains no failure.
-            cause.clients = cause.clients.difference(explained);
-            if !cause.clients.is_empty() {
+            cause.releases = cause.releases.difference(explained);
+            if !cause.releases.is_empty() {
                 self.findings.push(cause);
             }
         }
@@ -415,8 +415,8 @@ fn releases_with_roles(roles: &[Role]) -> VersionSet {
         .collect()
 }
 
-fn add_keys_and_releases(finding: &mut Finding, keys: Vec<String>, clients: VersionSet) {
-    finding.clients = finding.clients.union(clients);
+fn add_keys_and_releases(finding: &mut Finding, keys: Vec<String>, releases: VersionSet) {
+    finding.releases = finding.releases.union(releases);
     if finding.keys != keys {
         let mut seen: HashSet<String> = finding.keys.iter().cloned().collect();
         finding.keys.extend(keys.into_iter().filter(|key| seen.insert(key.clone())));

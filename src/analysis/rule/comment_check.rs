@@ -19,7 +19,7 @@ pub struct CommentCheck<'a> {
     /// The file whose comments are checked.
     pub file: &'a File<'a>,
     /// The client releases that the file is checked against.
-    pub clients: VersionSet,
+    pub releases: VersionSet,
     /// The options of the run, including the enabled rules.
     pub options: &'a Options,
 }
@@ -34,12 +34,12 @@ impl CommentCheck<'_> {
 
         let severity = self.options.severities.iter().rfind(|(other, _)| other.id == rule.id);
         let non_java_part = self.file.clients().find(|part| part.client.family() != Family::Java);
-        let clients = non_java_part.map_or(self.clients, |part| part.releases(self.clients, self.options));
+        let releases = non_java_part.map_or(self.releases, |part| part.releases(self.releases, self.options));
 
         Some(Finding {
             severity: severity.map_or(rule.severity, |(_, severity)| *severity),
             roles: self.file.classification.roles(),
-            clients,
+            releases,
             ..Rendered::of(rule, details, None).into_finding(
                 rule,
                 self.file.id,
@@ -51,7 +51,7 @@ impl CommentCheck<'_> {
     /// Whether this run could have made `rule` fire in this file. False for rules that depend on other files
     /// or on the brokers, since they may fire in a run that has more information.
     pub fn could_fire(&self, rule: &'static Rule) -> bool {
-        let mut releases = self.file.clients().map(|part| part.releases(self.clients, self.options));
+        let mut releases = self.file.clients().map(|part| part.releases(self.releases, self.options));
         self.options.is_enabled(rule)
             && releases.any(|releases| rule.releases().overlaps(releases))
             && !needs_external_context(rule)

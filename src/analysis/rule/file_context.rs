@@ -24,7 +24,7 @@ use crate::{
 /// disabled or do not apply to the file's roles and releases.
 pub(super) struct FileContext<'a> {
     pub(super) file: &'a RuleInput<'a>,
-    pub(super) clients: VersionSet,
+    pub(super) releases: VersionSet,
     pub(super) options: &'a Options,
     pub(super) findings: &'a mut Collector,
 }
@@ -143,7 +143,7 @@ impl<'a> FileContext<'a> {
         let location = entry.into().map_or_default(FindingLocation::from);
         FindingBuilder {
             rule: rule.into(),
-            releases: self.clients,
+            releases: self.releases,
             cx: self,
             location,
             details: Details::default(),
@@ -174,15 +174,17 @@ impl<'a> FileContext<'a> {
 
     /// Returns `rule` if it is enabled and applies to this file.
     fn applicable_rule(&self, rule: &'static Rule) -> Option<&'static Rule> {
-        (self.options.is_enabled(rule) && self.has_role(rule.roles) && rule.releases().overlaps(self.clients))
-            .then_some(rule)
+        (self.options.is_enabled(rule)
+            && self.has_role(rule.roles)
+            && rule.releases().overlaps(self.releases))
+        .then_some(rule)
     }
 
     /// Runs a check on a subset of the releases.
-    pub(super) fn with_releases(&mut self, clients: VersionSet, check: impl FnOnce(&mut Self)) {
-        let outer_clients = std::mem::replace(&mut self.clients, clients);
+    pub(super) fn with_releases(&mut self, releases: VersionSet, check: impl FnOnce(&mut Self)) {
+        let outer_clients = std::mem::replace(&mut self.releases, releases);
         check(self);
-        self.clients = outer_clients;
+        self.releases = outer_clients;
     }
 
     /// Reports a finding, if the rule applies to this file.
@@ -200,7 +202,7 @@ impl<'a> FileContext<'a> {
         let file = self.file;
         let roles = self.affected_roles(rule, at.as_ref());
         let site = FindingSite { file: file.id, at, keys, roles, inner: None };
-        self.findings.add(rule, grade, site, rule.releases().intersection(self.clients), || {
+        self.findings.add(rule, grade, site, rule.releases().intersection(self.releases), || {
             let mut details = details();
             if let Some(entry) = entry {
                 details.arguments.push((Argument::Key, display_key(entry.key)));

@@ -106,7 +106,7 @@ pub(crate) fn current_and_former_ids(finding: &Finding) -> impl Iterator<Item = 
     let moved = MOVED.iter().filter(|(to, _)| *to == finding.rule).flat_map(|(_, from)| from.iter().copied());
     // On 3.0.0 and 3.1.0, earlier versions reported too many requests in flight only as a risk to the order.
     let was_reordering = finding.rule == rule_id::IDEMPOTENCE_SILENTLY_OFF_BY_IN_FLIGHT
-        && finding.clients.iter().all(|release| Era::of(release) == Era::DefaultNotApplied);
+        && finding.releases.iter().all(|release| Era::of(release) == Era::DefaultNotApplied);
     std::iter::once(finding.rule)
         .chain(removed)
         .chain(moved)

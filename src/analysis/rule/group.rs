@@ -31,7 +31,7 @@ pub fn check_together(files: &[(File<'_>, VersionSet)], options: &Options) -> Ve
             finding.name_remaining_steps(&clients);
         }
     }
-    findings.retain(|finding| seen.insert((finding.appearance(), finding.clients)));
+    findings.retain(|finding| seen.insert((finding.appearance(), finding.releases)));
     findings
 }
 
@@ -67,9 +67,9 @@ fn check_connectors(inputs: &[RuleInput<'_>], options: &Options) -> Vec<Finding>
 
 fn check_connector(connector: &RuleInput<'_>, worker: &RuleInput<'_>, options: &Options) -> Vec<Finding> {
     let shared = connector.releases.intersection(worker.releases);
-    let clients = if shared.is_empty() { connector.releases } else { shared };
-    let mut findings = native::run_pair_rules(connector, worker, clients, options);
-    findings.extend(check_with_worker(connector, worker, clients, options));
+    let releases = if shared.is_empty() { connector.releases } else { shared };
+    let mut findings = native::run_pair_rules(connector, worker, releases, options);
+    findings.extend(check_with_worker(connector, worker, releases, options));
     policy::apply_to_deployment(findings, connector, options)
 }
 

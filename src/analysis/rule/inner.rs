@@ -22,7 +22,7 @@ use crate::{
 /// Checks every client that a file's framework creates.
 pub(super) fn check_inner_clients(
     file: &RuleInput<'_>,
-    clients: VersionSet,
+    releases: VersionSet,
     options: &Options,
     findings: &mut Collector,
 ) {
@@ -31,7 +31,7 @@ pub(super) fn check_inner_clients(
     let facts = topic_overrides.as_ref().unwrap_or(&options.facts);
 
     for framework in &file.frameworks {
-        for version in clients.iter().rev() {
+        for version in releases.iter().rev() {
             let Some(resolved) = framework.instantiate(version, options.complete) else { continue };
             for client in &resolved.clients {
                 check_inner_client(file, &resolved, client, facts, options, findings);
@@ -45,7 +45,7 @@ pub(super) fn check_inner_clients(
 pub(super) fn check_with_worker(
     connector: &RuleInput<'_>,
     worker: &RuleInput<'_>,
-    clients: VersionSet,
+    releases: VersionSet,
     options: &Options,
 ) -> Vec<Finding> {
     let (Some(connector_config), Some(worker_config)) =
@@ -56,9 +56,9 @@ pub(super) fn check_with_worker(
 
     // An override that the worker rejects never reaches a client, and has its own rule.
     let policy = worker.client.last("connector.client.config.override.policy");
-    let clients = match policy.map(|policy| java_trim(policy.marked_value())) {
-        Some("All") => clients,
-        None => clients.intersection(releases!("3.0.0"..)),
+    let releases = match policy.map(|policy| java_trim(policy.marked_value())) {
+        Some("All") => releases,
+        None => releases.intersection(releases!("3.0.0"..)),
         Some(_) => return Vec::new(),
     };
     if connector_config.client_entries().next().is_none() {
@@ -67,7 +67,7 @@ pub(super) fn check_with_worker(
 
     let joined = connector_config.on_worker(worker_config);
     let mut findings = Collector::default();
-    for version in clients.iter().rev() {
+    for version in releases.iter().rev() {
         let (Some(alone), Some(resolved)) = (
             connector_config.instantiate(version, options.complete),
             joined.instantiate(version, options.complete),
@@ -84,7 +84,7 @@ pub(super) fn check_with_worker(
     let mut findings = findings.finish(connector.client);
 
     let mut without_worker = Collector::default();
-    check_inner_clients(connector, clients, options, &mut without_worker);
+    check_inner_clients(connector, releases, options, &mut without_worker);
     let without_worker = without_worker.finish(connector.client);
 
     // For anything less than a failure, the worker's setting may be the cause.

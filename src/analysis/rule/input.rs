@@ -147,10 +147,10 @@ impl<'a> RuleInput<'a> {
         })
     }
 
-    /// Returns the subset of `clients` on which a Java client reads the file. Up to 1.1.1, a file with Scala
+    /// Returns the subset of `releases` on which a Java client reads the file. Up to 1.1.1, a file with Scala
     /// client keys is read by the Scala clients instead.
-    pub(in crate::analysis) fn java_client_releases(&self, clients: VersionSet) -> VersionSet {
-        if self.is_scala { clients.intersection(releases!("2.0.0"..)) } else { clients }
+    pub(in crate::analysis) fn java_client_releases(&self, releases: VersionSet) -> VersionSet {
+        if self.is_scala { releases.intersection(releases!("2.0.0"..)) } else { releases }
     }
 
     /// Returns the configuration of each role, which can be resolved on any release.
@@ -186,7 +186,7 @@ impl<'a> RuleInput<'a> {
 
     /// Whether a finding holds for every role that may read the file.
     pub(super) fn affects_all_roles(&self, finding: &Finding) -> bool {
-        let exists = |role| finding.clients.iter().any(|version| exists(role, version));
+        let exists = |role| finding.releases.iter().any(|version| exists(role, version));
         self.views.iter().all(|view| finding.roles.contains(&view.role) || !exists(view.role))
     }
 

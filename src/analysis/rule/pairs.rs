@@ -27,12 +27,12 @@ type PairSide<'s, 'a> = (&'s RuleInput<'a>, VersionSet);
 pub(super) fn check_shared_file(
     input: &RuleInput<'_>,
     options: &Options,
-    clients: VersionSet,
+    releases: VersionSet,
     findings: &mut Collector,
 ) {
     if input.views.len() > 1 && !input.is_undecided {
         for rule in pair_rules(options) {
-            check_pair(rule, (input, clients), (input, clients), options, findings);
+            check_pair(rule, (input, releases), (input, releases), options, findings);
         }
     }
 }

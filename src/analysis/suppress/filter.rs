@@ -27,7 +27,7 @@ use crate::{
 /// suppression comments. The added findings can only be suppressed with `ignore-file`.
 pub fn apply(
     file: &File<'_>,
-    clients: VersionSet,
+    releases: VersionSet,
     options: &Options,
     findings: Vec<Finding>,
 ) -> (Vec<Finding>, Vec<Suppressed>) {
@@ -36,7 +36,7 @@ pub fn apply(
         return (findings, Vec::new());
     }
 
-    let check = CommentCheck { file, clients, options };
+    let check = CommentCheck { file, releases, options };
     let mut comment_findings: Vec<Finding> = Vec::new();
     let mut valid: Vec<Directive> = Vec::new();
     for directive in directives {

@@ -34,7 +34,7 @@ pub struct Answer {
     /// The configuration key that sets the timeout in this application.
     pub timeout_key: &'static str,
     /// The client releases that this answer applies to.
-    pub clients: VersionSet,
+    pub releases: VersionSet,
     /// The input values used in the calculation.
     pub inputs: Inputs,
     /// The selected value and origin of each input, in `InputName` order.
@@ -55,7 +55,7 @@ pub struct Answer {
     /// The worst-case time between two polls, if the application has a consumer loop.
     pub poll: Option<PollGap>,
     /// Changes to the inputs that would each make the required timeout fit.
-    pub mends: Vec<Remedy>,
+    pub remedies: Vec<Remedy>,
     /// The sample that the commit latency comes from.
     pub sample: Option<Sample>,
     /// One table for each `--vary` range.
@@ -143,7 +143,7 @@ impl Answer {
             driver,
             interruption,
             timeout_key: timeout_key.unwrap_or_else(|| application.timeout_key()),
-            clients: VersionSet::one(client),
+            releases: VersionSet::one(client),
             inputs,
             origins: sources.winners().map(|(input, candidate)| (input, candidate.clone())).collect(),
             window,
@@ -153,7 +153,7 @@ impl Answer {
             unread,
             has_transactions: client >= application.first_transactional_release(client.family()),
             poll,
-            mends: remedies(&inputs),
+            remedies: remedies(&inputs),
             sample,
             variations: vary.iter().map(|range| Variation::of(range, &inputs)).collect(),
             notes,
@@ -217,12 +217,12 @@ impl Answer {
     /// Whether no timeout fits until an input changes.
     #[cfg(feature = "system")]
     pub(crate) const fn needs_other_inputs(&self) -> bool {
-        !self.mends.is_empty()
+        !self.remedies.is_empty()
     }
 
     /// Describes the cheapest change of an input after which a timeout fits. `None` if one fits already.
     pub(crate) fn input_to_change(&self) -> Option<String> {
-        Some(self.mends.first()?.describe(&self.inputs, self.interruption))
+        Some(self.remedies.first()?.describe(&self.inputs, self.interruption))
     }
 
     /// Returns the reason why an input must change, such as `these inputs leave too little headroom`.

@@ -66,7 +66,7 @@ impl From<&FixArgs> for FixOptions {
 
 /// Prints a summary of the fixes, and with `--diff` their patches.
 pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -> Result<(), CliError> {
-    for FixedFile { before, after, circular, .. } in &run.mended {
+    for FixedFile { before, after, circular, .. } in &run.fixed {
         if !circular.is_empty() {
             let rules = circular.join(", ");
             terminal.warning(&format!(
@@ -88,8 +88,8 @@ pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -
 
 /// Prints how many findings were fixed, and how many more `--unsafe-fixes` would fix.
 fn report_counts(args: &FixArgs, run: &Run, terminal: &mut Terminal) {
-    let fixed_findings: usize = run.mended.iter().map(|file| file.fixes).sum();
-    let fixed_files = run.mended.iter().filter(|file| file.fixes > 0).count();
+    let fixed_findings: usize = run.fixed.iter().map(|file| file.fixes).sum();
+    let fixed_files = run.fixed.iter().filter(|file| file.fixes > 0).count();
     let has_unsafe_fix = |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
     let remaining = run.report.findings.iter().filter(has_unsafe_fix).count();
     let has_skipped_fixes = remaining > 0 && !args.unsafe_fixes;

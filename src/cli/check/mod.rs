@@ -117,7 +117,7 @@ fn build_check(args: &CheckArgs, files: &ReadingArgs, overrides: Overrides) -> R
     Ok(Check {
         scope: reading::build_scope(files, overrides)?,
         brokers,
-        mending: (&args.fixes).into(),
+        fixes: (&args.fixes).into(),
         add_suppressions: args.fixes.add_suppressions.clone(),
         diff_base: args.comparison.diff_base.clone(),
         baselines: (&args.comparison).into(),

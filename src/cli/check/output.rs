@@ -208,7 +208,7 @@ fn verdict<'a>(args: &CheckArgs, run: &'a Run, report: &'a Report) -> RunVerdict
     let stops_client = |finding: &Finding| {
         let releases = failing.get(report.file(finding.file).source().name());
         finding.outcome == Outcome::RefusesToStart
-            && releases.is_some_and(|releases| releases.overlaps(finding.clients))
+            && releases.is_some_and(|releases| releases.overlaps(finding.releases))
     };
 
     // Infos are shown if the user named their file or rule, if they announce a requirement, if they fail the run, or if

@@ -95,7 +95,7 @@ fn has_key_in_bounds(test: &KeyTest, key: KeyId) -> bool {
 fn example_reports_key(rule: &'static Rule, example: &RuleExample, key: &str) -> bool {
     let mut options = Options { complete: example.complete, rules: RuleSet::NONE, ..Options::default() };
     options.rules.set(rule, true);
-    let clients = VersionSet::one(example.client.unwrap_or(Version::NEWEST));
+    let releases = VersionSet::one(example.client.unwrap_or(Version::NEWEST));
 
     let read: Vec<(ParsedFile, Classification)> = example
         .files
@@ -112,7 +112,7 @@ fn example_reports_key(rule: &'static Rule, example: &RuleExample, key: &str) ->
         classification,
     });
 
-    let mut findings: Vec<_> = files.clone().flat_map(|file| check(&file, clients, &options)).collect();
-    findings.extend(check_together(&files.map(|file| (file, clients)).collect::<Vec<_>>(), &options));
+    let mut findings: Vec<_> = files.clone().flat_map(|file| check(&file, releases, &options)).collect();
+    findings.extend(check_together(&files.map(|file| (file, releases)).collect::<Vec<_>>(), &options));
     findings.iter().any(|finding| finding.keys.iter().any(|name| name == key))
 }

@@ -76,7 +76,7 @@ impl<'a> Hooks<'a> {
         let mut names = Vec::new();
         for path in HOOKS.map(|name| self.directory.join(name)) {
             let name = display_path(&path, self.working_dir);
-            write_script(&path).map_err(|error| Error::Mend { path: name.clone(), error })?;
+            write_script(&path).map_err(|error| Error::Replace { path: name.clone(), error })?;
             names.push(name);
         }
 

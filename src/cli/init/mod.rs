@@ -83,7 +83,7 @@ fn create_config(spec: Option<&str>, working_dir: &Path, terminal: &mut Terminal
     let text =
         init::text_with_client(&survey.summary(), client.as_deref()) + &init::text_of_blocks(&survey.blocks);
     create_new(&working_dir.join(FILE_NAME), text.as_bytes())
-        .map_err(|error| Error::Mend { path: FILE_NAME.into(), error })?;
+        .map_err(|error| Error::Replace { path: FILE_NAME.into(), error })?;
 
     let detected = survey.describe_releases();
     let release = match (&client, &detected) {

@@ -23,9 +23,9 @@ pub(super) fn beyond_builds(spec: &str, survey: &Survey) -> Result<Option<String
 
     let mut named_by_builds = VersionSet::NONE;
     for (name, build) in &survey.builds {
-        let Some(release) = build.clients.newest() else { continue };
+        let Some(release) = build.releases.newest() else { continue };
         let of_library = requested.of_family(release.family());
-        if !of_library.is_empty() && of_library != build.clients {
+        if !of_library.is_empty() && of_library != build.releases {
             return Err(contradiction(spec, &format!("{name} ({})", build.because)));
         }
         named_by_builds = named_by_builds.union(VersionSet::all_of(release.family()));

@@ -95,20 +95,20 @@ impl Survey {
 
     fn add_build(&mut self, release: ReleaseSelection) {
         if release.from == ReleaseOrigin::BuildFiles {
-            self.builds.entry(release.clients.format_with_library()).or_insert(release);
+            self.builds.entry(release.releases.format_with_library()).or_insert(release);
         }
     }
 
     fn add_configuration(
         &mut self,
-        ReleaseSelection { clients, because, from }: ReleaseSelection,
+        ReleaseSelection { releases, because, from }: ReleaseSelection,
         is_in_doubt: bool,
     ) {
         self.configurations += 1;
         match from {
             ReleaseOrigin::BuildFiles | ReleaseOrigin::File => {
                 self.without_release += usize::from(is_in_doubt);
-                self.of_clients.entry(clients.format_with_library()).or_insert(because);
+                self.of_clients.entry(releases.format_with_library()).or_insert(because);
             }
             ReleaseOrigin::Unclear | ReleaseOrigin::TooOld => {
                 self.without_release += 1;

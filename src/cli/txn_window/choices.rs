@@ -56,7 +56,7 @@ pub(super) fn ask(
     let Answers { args, query, .. } = answers;
     let mut choices = Vec::new();
     let mut other_changes = Vec::new();
-    for remedy in &solution.answer().mends {
+    for remedy in &solution.answer().remedies {
         match try_remedy(*remedy, query, solution.answer())? {
             Trial::Possible(choice) => choices.push(*choice),
             Trial::Blocked(sentence) => other_changes.push(sentence),

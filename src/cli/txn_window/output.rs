@@ -173,7 +173,7 @@ pub(super) fn require_writable<'a>(
     for name in names {
         let path = sizing.here.join(name);
         if path.exists() {
-            require_replaceable(&path).map_err(|error| Error::Mend { path: name.into(), error })?;
+            require_replaceable(&path).map_err(|error| Error::Replace { path: name.into(), error })?;
         }
     }
     Ok(())
@@ -189,7 +189,7 @@ pub(super) fn write_edit(before: &Source, after: &Source, sizing: &Sizing) -> Re
 
     fs::create_dir_all(path.parent().unwrap_or(&sizing.here))
         .map_err(|error| Error::Write { path: name.into(), error })?;
-    create_new(&path, after.bytes()).map_err(|error| Error::Mend { path: name.into(), error })
+    create_new(&path, after.bytes()).map_err(|error| Error::Replace { path: name.into(), error })
 }
 
 /// Writes a plan to the files, or prints its diff. Returns a failing status if one of the `windows` is left without its

@@ -86,7 +86,7 @@ pub(super) fn merge_releases(by_release: Vec<Solution>) -> Vec<Solution> {
         };
 
         for answer in solution.answers_mut() {
-            answer.clients = answer.clients.union(earlier.requested.clients);
+            answer.releases = answer.releases.union(earlier.requested.releases);
         }
         *earlier = solution;
     }

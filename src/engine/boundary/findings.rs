@@ -53,7 +53,7 @@ impl<'a> ReaderFindings<'a> {
 
         let file = &self.inventory.files[id.file];
         let mut target =
-            self.context.target(&file.task, &file.rule_input(id.file), file.task.applied.clients);
+            self.context.target(&file.task, &file.rule_input(id.file), file.task.applied.releases);
         target.is_test |= writer.row.evidence == EvidenceLevel::Test;
         let options = self.context.options(&file.task);
         let Some(mut finding) = report_uncommitted_reads(&target, &options, reader, self.describe(writer))

@@ -128,7 +128,7 @@ impl Check {
         let (mut pass, context) = self.first_pass(&request, notices)?;
 
         // Edit the files. A step that writes them returns a new pass, which describes the edited files.
-        if self.mending.which.is_some() {
+        if self.fixes.which.is_some() {
             self.keep_reported_findings(&mut pass, &request, &context)?;
         }
         pass = self.fix(pass, &mut request, &context, notices)?;
@@ -402,7 +402,7 @@ fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<Rele
         .filter(|(_, file)| file.roles != [Role::Broker]);
     let guessed = files.clone().filter_map(|(applied, file)| applied.guessed_releases(&file.parsed));
     let problem = files.find_map(|(applied, file)| applied.release_problem(&file.parsed));
-    (guessed.fold(VersionSet::NONE, |releases, guess| releases.union(guess.clients)), problem)
+    (guessed.fold(VersionSet::NONE, |releases, guess| releases.union(guess.releases)), problem)
 }
 
 /// Returns the origin and the role of each required guarantee that applied to no client.

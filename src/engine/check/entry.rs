@@ -74,7 +74,7 @@ pub struct Check {
     /// The broker configuration to check the clients against.
     pub brokers: Brokers,
     /// Which fixes to apply, and whether to write them.
-    pub mending: FixOptions,
+    pub fixes: FixOptions,
     /// If set, adds a suppression comment with this reason for each finding that fails the run.
     #[cfg(feature = "system")]
     pub add_suppressions: Option<String>,
@@ -139,7 +139,7 @@ impl Check {
         crate::engine::pass::assumed_order::ask_once(&mut run, &assumed, &request.lookup);
         crate::engine::pass::other_builds::mention_other_builds(&mut run, &request.lookup);
         run.report.add_policy_remarks();
-        if !self.mending.writes() {
+        if !self.fixes.writes() {
             run.piped = None;
         }
         run.details.clients = clients;
@@ -154,8 +154,8 @@ impl Check {
         context: &Context,
         notices: &mut dyn Notices,
     ) -> Result<Pass, Error> {
-        let Some(level) = self.mending.which else { return Ok(pass) };
-        let writes_to_disk = self.mending.writes() && request.lookup.file_system.is_on_disk();
+        let Some(level) = self.fixes.which else { return Ok(pass) };
+        let writes_to_disk = self.fixes.writes() && request.lookup.file_system.is_on_disk();
 
         // Fix the files in memory, then write them.
         let changes = fixes::apply(&pass, level, request, context, notices)?;
@@ -185,9 +185,9 @@ impl Check {
                 Err(error) => notices.error(&error),
             }
         }
-        report_applied_fixes(&applied, self.mending.writes(), notices);
+        report_applied_fixes(&applied, self.fixes.writes(), notices);
 
-        let is_edited = self.mending.writes() && !fixed.is_empty();
+        let is_edited = self.fixes.writes() && !fixed.is_empty();
         if is_edited {
             request.lookup = request.lookup.with_overlay(fixed.iter().map(|file| file.after.source()));
         }
@@ -196,7 +196,7 @@ impl Check {
             pass = Pass::new(request, context, notices)?;
         }
         pass.run.incomplete |= failed;
-        pass.run.mended = fixed;
+        pass.run.fixed = fixed;
         Ok(pass)
     }
 }

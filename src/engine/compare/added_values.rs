@@ -219,7 +219,7 @@ fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut
     let finding = Finding {
         keys: Vec::from_iter(weakening.setting.split('=').next().map(str::to_owned)),
         roles: vec![role],
-        clients: report.releases_of(file),
+        releases: report.releases_of(file),
         advice: Advice::new(UNDO_LINE),
         ..engine_finding(FileRule::GuaranteeLost, file, report.place(file, Some(*span)), &details)
     };

@@ -140,6 +140,6 @@ impl BaselineUpdate {
             Some(old) => write_over(&self.absolute, old, &bytes),
             None => create_new(&self.absolute, &bytes),
         };
-        written.map_err(|error| Error::Mend { path: slash_path(&self.path), error })
+        written.map_err(|error| Error::Replace { path: slash_path(&self.path), error })
     }
 }

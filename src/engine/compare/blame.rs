@@ -439,7 +439,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     let mut finding = Finding {
         keys: Vec::from_iter(cell.map(|cell| cell.answer.key.name().to_owned())),
         roles: Vec::from_iter(before.role),
-        clients: if now.releases.is_empty() { before.releases } else { now.releases },
+        releases: if now.releases.is_empty() { before.releases } else { now.releases },
         ..engine_finding(FileRule::GuaranteeLost, file, report.place(file, span), &details)
     };
 

@@ -159,7 +159,7 @@ impl<'a> LossReport<'a> {
     }
 
     pub(super) fn releases_of(&self, file: FileId) -> VersionSet {
-        self.pass.run.report.file(file).clients
+        self.pass.run.report.file(file).releases
     }
 
     pub(super) fn has_finding_at(&self, file: FileId, span: Span) -> bool {
@@ -175,7 +175,7 @@ impl<'a> LossReport<'a> {
         let run = &self.pass.run;
         self.findings_about(row).any(|RuleFinding { finding, is_excused }| {
             let is_rejected =
-                finding.outcome == Outcome::RefusesToStart && finding.clients.overlaps(row.failing_on);
+                finding.outcome == Outcome::RefusesToStart && finding.releases.overlaps(row.failing_on);
             let prevents_start = is_rejected || finding.rule == rule_id::BROKEN_SYNTAX;
             prevents_start && !is_excused && run.is_failed_by(finding)
         })
@@ -260,7 +260,7 @@ impl<'a> LossReport<'a> {
         let details = Details::new([(Argument::Fault, reason)]);
         let finding = engine_finding(FileRule::NotChecked, file, self.place(file, span), &details);
         if self.all_findings().all(|earlier| earlier.message != finding.message) {
-            self.push(Finding { clients: self.releases_of(file), ..finding }, None);
+            self.push(Finding { releases: self.releases_of(file), ..finding }, None);
         }
     }
 

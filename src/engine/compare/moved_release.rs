@@ -89,7 +89,7 @@ impl MovedRelease {
         let details = Details { variant: Some(Variant::Moved), ..Details::new(arguments) };
         let finding = Finding {
             roles: vec![now.role.unwrap_or(Role::Shared)],
-            clients: now.releases,
+            releases: now.releases,
             ..bare_finding(rule, file, report.place(file, span), &details)
         };
         report.add(finding, &[&now]);

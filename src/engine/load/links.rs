@@ -112,17 +112,24 @@ fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSele
     if releases.len() == file.parts().len()
         && let Some(worker) = releases.get(&0)
     {
-        let ReleaseSelection { clients, because: client_because, from: client_from } =
+        let ReleaseSelection { releases: inherited_releases, because: client_because, from: client_from } =
             applied.with_inherited(worker);
-        let applied = FileSettings { clients, client_because, client_from, ..FileSettings::clone(applied) };
+        let applied = FileSettings {
+            releases: inherited_releases,
+            client_because,
+            client_from,
+            ..FileSettings::clone(applied)
+        };
         file.task = Arc::new(Task { input: file.task.input.clone(), applied: Arc::new(applied) });
     }
 
     let mut parts = file.parsed.parts().to_vec();
     for (index, part) in parts.iter_mut().enumerate() {
         let inherited = releases.get(&index).filter(|release| release.from == ReleaseOrigin::File);
-        let release = inherited
-            .map(|worker| DeclaredReleases { releases: worker.clients, because: worker.because.to_string() });
+        let release = inherited.map(|worker| DeclaredReleases {
+            releases: worker.releases,
+            because: worker.because.to_string(),
+        });
         if let Some(metadata) = part.metadata().filter(|metadata| metadata.release.is_none()).cloned() {
             *part = part.clone().with_metadata(ClientMetadata { release, ..metadata });
         }

@@ -63,7 +63,7 @@ pub(crate) fn report_releases<'a>(
         Detail::Brief => {
             let guessed: Vec<ReleaseSelection> =
                 files.filter_map(|(applied, parsed)| applied.guessed_releases(parsed)).collect();
-            let releases = guessed.iter().map(|file| file.clients).fold(VersionSet::NONE, VersionSet::union);
+            let releases = guessed.iter().map(|file| file.releases).fold(VersionSet::NONE, VersionSet::union);
             let count = guessed.len();
             match &release_notes(guessed.into_iter())[..] {
                 [] => {}
@@ -90,13 +90,13 @@ fn release_notes(files: impl Iterator<Item = ReleaseSelection>) -> Vec<String> {
     let mut counts = Vec::new();
     let files: Vec<ReleaseSelection> =
         files.filter(|selection| selection.from != ReleaseOrigin::Settings).collect();
-    for group in files.chunk_by(|a, b| (a.from, a.clients, &a.because) == (b.from, b.clients, &b.because)) {
+    for group in files.chunk_by(|a, b| (a.from, a.releases, &a.because) == (b.from, b.releases, &b.because)) {
         let selection = &group[0];
         // Releases from the file itself and from build files get the same note.
         let from =
             if selection.from == ReleaseOrigin::File { ReleaseOrigin::BuildFiles } else { selection.from };
         counts.push((
-            (Reverse(from), selection.clients.format_with_library(), Arc::clone(&selection.because)),
+            (Reverse(from), selection.releases.format_with_library(), Arc::clone(&selection.because)),
             group.len(),
         ));
     }

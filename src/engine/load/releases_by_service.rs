@@ -93,7 +93,7 @@ impl NewFile<'_> {
 /// Adds the release of a part's service to its metadata. The release of its image is still checked, like that of a build.
 fn with_release(mut metadata: ClientMetadata, part: &Client, service: &FileSettings) -> ClientMetadata {
     if part.family() == Family::Java && service.client_from == ReleaseOrigin::Settings {
-        let releases = service.certainty.releases_of(part, service.clients);
+        let releases = service.certainty.releases_of(part, service.releases);
         metadata.release =
             Some(DeclaredReleases { releases, because: service.releases_for(part).because.to_string() });
     }

@@ -54,7 +54,7 @@ pub(crate) fn file_gaps(file: &LoadedFile) -> Vec<Gap> {
     let release = file.task.applied.releases_for_file(&file.parsed);
     let is_known =
         file.is_checked() && !matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
-    let mut gaps = document_gaps(&file.parsed, if is_known { release.clients } else { VersionSet::ALL });
+    let mut gaps = document_gaps(&file.parsed, if is_known { release.releases } else { VersionSet::ALL });
 
     let is_layer = (file.is_claimed && !file.has_clients()) || file.parsed.is_skipped();
     if gaps.is_empty() && !file.is_checked() && !is_layer && file.interest == Interest::Requested {

@@ -96,7 +96,7 @@ pub(super) fn merge_duplicates(mut findings: Vec<Finding>, files: &[LoadedFile])
                 let first = &mut merged[*first.get()];
                 // The services that load a shared line may use different releases.
                 if finding.client.client(files).declared().is_some() {
-                    first.clients = first.clients.union(finding.clients);
+                    first.releases = first.releases.union(finding.releases);
                 }
                 first.merge(&finding);
             }
@@ -124,7 +124,7 @@ impl Finding {
     /// not duplicates, even with the same message.
     fn is_duplicate_of(&self, first: &Self) -> bool {
         self.client != first.client
-            || (&self.roles, self.clients, &self.inner) == (&first.roles, first.clients, &first.inner)
+            || (&self.roles, self.releases, &self.inner) == (&first.roles, first.releases, &first.inner)
     }
 
     fn merge(&mut self, repeat: &Self) {

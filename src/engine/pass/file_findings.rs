@@ -87,7 +87,7 @@ pub(super) fn apply_file_settings(
         is_requested && lookup.profiles.is_none() && (file.is_checked() || file.is_claimed);
     (findings.reported, findings.suppressed) = if is_fully_checked {
         let options = context.options(&file.task);
-        suppress::apply(&file.rule_input(id), applied.clients, &options, affected)
+        suppress::apply(&file.rule_input(id), applied.releases, &options, affected)
     } else {
         suppress::silence(file.parsed.document(), id, affected)
     };

@@ -123,7 +123,7 @@ fn check_each_file(
 fn findings_of_file(id: FileId, files: &[LoadedFile], context: &Context) -> Vec<Finding> {
     let file = &files[id];
     let input = &file.rule_input(id);
-    let releases = file.task.applied.clients;
+    let releases = file.task.applied.releases;
     let mut findings = Vec::new();
     if file.is_checked() {
         findings = context.run_rules(&file.task, input, releases);

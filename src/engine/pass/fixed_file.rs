@@ -48,7 +48,7 @@ pub struct FixedFile {
 pub fn replace(input: &Input, old: &Source, new: &Source) -> Result<(), Error> {
     let InputSource::Disk(path) = &input.place else { return Ok(()) };
     write_over(path, old.bytes(), new.bytes())
-        .map_err(|error| Error::Mend { path: input.shown.clone(), error })
+        .map_err(|error| Error::Replace { path: input.shown.clone(), error })
 }
 
 /// Fails for a file on disk, because this build cannot write files. Does nothing for in-memory input.

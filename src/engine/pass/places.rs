@@ -113,7 +113,7 @@ pub(super) fn move_to_service_with_bug(finding: &mut Finding, inventory: &Invent
         return;
     }
     let client = finding.client.client(files);
-    let is_release_shared = files[finding.file].task.applied.clients.overlaps(finding.clients);
+    let is_release_shared = files[finding.file].task.applied.releases.overlaps(finding.releases);
     if client.declared().is_none() || is_release_shared || is_covered_by_comment(finding, files) {
         return;
     }

@@ -71,7 +71,7 @@ pub struct Run {
     /// The files of the report, with the settings that apply to each.
     pub tasks: FileMap<Arc<Task>>,
     /// The files changed by fixes, with their old and new contents.
-    pub mended: Vec<FixedFile>,
+    pub fixed: Vec<FixedFile>,
     /// The fixed contents of standard input, if fixes were applied.
     pub piped: Option<Arc<ParsedFile>>,
     /// The results that differ on other patch releases of a partial version.
@@ -171,7 +171,7 @@ impl Pass {
                 ..Report::default()
             },
             tasks: FileMap::reserving(inventory.files.len()),
-            mended: Vec::new(),
+            fixed: Vec::new(),
             piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.parsed)),
             differences: patch_differences(&inventory, context),
             incomplete: request.failed,
@@ -384,7 +384,7 @@ impl Pass {
                 } else {
                     format!("a client in {} reads it", owner.name())
                 },
-                clients: release.clients,
+                releases: release.releases,
                 client_because: release.because,
                 allows_comments: file.task.applied.project.allows_comments(),
                 public_spans: Vec::new(),
@@ -398,7 +398,7 @@ impl Pass {
         if file.has_affected_client() {
             // If the release is a guess, list the gaps for every release.
             let is_guessed = matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
-            let releases = if is_guessed { VersionSet::ALL } else { release.clients };
+            let releases = if is_guessed { VersionSet::ALL } else { release.releases };
             self.skipped.not_checked.extend(not_checked_entries(&file.parsed, releases));
         }
         if file.interest == Interest::Requested {
@@ -428,7 +428,7 @@ impl Pass {
             role: file.classification.kind.name(),
             roles: file.classification.roles(),
             role_because: file.classification.because.clone(),
-            clients: file.task.applied.clients,
+            releases: file.task.applied.releases,
             client_because: Arc::clone(&file.task.applied.client_because),
             allows_comments: file.task.applied.project.allows_comments(),
             public_spans: Vec::new(),
@@ -517,7 +517,7 @@ fn log_reading(file: &LoadedFile, context: &Context) {
         log::debug!("{name}: role {}{layers}: {}", classification.kind.name(), classification.because);
         if classification.is_checked() {
             let release = file.task.applied.releases_for(part);
-            log::debug!("{name}: release {}: {}", release.clients, release.because);
+            log::debug!("{name}: release {}: {}", release.releases, release.because);
         }
     }
 }

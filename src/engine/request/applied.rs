@@ -47,7 +47,7 @@ pub(crate) struct BuildFacts {
 #[non_exhaustive]
 pub struct FileSettings {
     /// The Java client releases to check the file against.
-    pub clients: VersionSet,
+    pub releases: VersionSet,
     /// The patch releases left unchecked by a partial version such as `3.0`.
     pub partial: Vec<Patches>,
     /// An explanation of why these releases were chosen.
@@ -107,7 +107,7 @@ impl FileLibrary {
 #[non_exhaustive]
 pub struct ReleaseSelection {
     /// The selected releases.
-    pub clients: VersionSet,
+    pub releases: VersionSet,
     /// An explanation of why these releases were chosen.
     pub because: Arc<str>,
     /// The source of the selection.
@@ -127,13 +127,13 @@ impl ReleaseSelection {
             }
         };
         let release = client.metadata.release.as_ref()?;
-        Some(Self { clients: release.releases, because: release.because.as_str().into(), from })
+        Some(Self { releases: release.releases, because: release.because.as_str().into(), from })
     }
 
     fn union(self, other: &Self) -> Self {
         let is_repeat = self.because.contains(&*other.because);
         Self {
-            clients: self.clients.union(other.clients),
+            releases: self.releases.union(other.releases),
             because: if is_repeat {
                 self.because
             } else {
@@ -181,7 +181,7 @@ impl FileSettings {
     #[must_use]
     pub fn default_releases(&self) -> ReleaseSelection {
         ReleaseSelection {
-            clients: self.clients,
+            releases: self.releases,
             because: Arc::clone(&self.client_because),
             from: self.client_from,
         }
@@ -228,8 +228,8 @@ impl FileSettings {
     pub(crate) fn releases_to_compare_for(&self, clients: &[Client]) -> ReleaseSelection {
         let mut selection = self.releases_for_all(clients);
         let ReleaseCertainty { named, in_doubt, added_by_build, .. } = self.certainty;
-        if selection.clients.overlaps(named) {
-            selection.clients = selection.clients.difference(in_doubt.difference(added_by_build));
+        if selection.releases.overlaps(named) {
+            selection.releases = selection.releases.difference(in_doubt.difference(added_by_build));
         }
         selection
     }
@@ -239,7 +239,7 @@ impl FileSettings {
         let own = self.default_releases();
         if self.certainty.named.is_empty() {
             host.clone()
-        } else if host.from == ReleaseOrigin::File && !host.clients.difference(own.clients).is_empty() {
+        } else if host.from == ReleaseOrigin::File && !host.releases.difference(own.releases).is_empty() {
             ReleaseSelection { from: ReleaseOrigin::Settings, ..own.union(host) }
         } else {
             own
@@ -249,7 +249,7 @@ impl FileSettings {
     /// Returns the releases of any family that a flag or `ackward.toml` specifies.
     pub(crate) fn requested_releases(&self) -> VersionSet {
         let requested = ReleaseSpec::parse(&self.settings.client.value).ok();
-        requested.filter(|clients| !clients.assumed).map_or(VersionSet::NONE, |clients| clients.set)
+        requested.filter(|spec| !spec.assumed).map_or(VersionSet::NONE, |spec| spec.set)
     }
 
     /// Describes the value of `client`.
@@ -282,7 +282,7 @@ impl FileSettings {
     }
 
     pub(crate) fn set_release(&mut self, release: DecidedRelease) {
-        self.clients = release.spec.set;
+        self.releases = release.spec.set;
         self.partial = release.spec.partial;
         self.client_because = release.spec.because.into();
         self.client_from = release.from;
@@ -362,27 +362,27 @@ impl FileSettings {
 
         let named = self.certainty.named;
         let uses_named = |part: &Client| !named.is_empty() && !part.has_listed_release();
-        let mut clients = VersionSet::NONE;
+        let mut all = VersionSet::NONE;
         let mut because = BTreeSet::new();
         let mut uses_fallback = false;
         for part in parts {
             if part.client_kind() == Some(ClientKind::Broker) {
                 continue;
             }
-            let releases = self.certainty.releases_of(part, self.clients);
+            let releases = self.certainty.releases_of(part, self.releases);
             match part.release() {
                 None => uses_fallback = true,
                 // A declaration that adds no Java release to `client` is not worth citing.
                 Some(_) if uses_named(part) && (part.family() != Family::Java || releases == named) => {
-                    clients = clients.union(named);
+                    all = all.union(named);
                 }
                 Some(declared) => {
-                    clients = clients.union(releases);
+                    all = all.union(releases);
                     because.insert(declared.because.as_str());
                 }
             }
         }
-        if clients.is_empty() || (because.is_empty() && (uses_fallback || clients == fallback.clients)) {
+        if all.is_empty() || (because.is_empty() && (uses_fallback || all == fallback.releases)) {
             return fallback;
         }
 
@@ -391,13 +391,13 @@ impl FileSettings {
         let mut reasons: Vec<String> =
             (!lines.is_empty()).then(|| lines.join(", ") + &others).into_iter().collect();
         if uses_fallback {
-            clients = clients.union(fallback.clients);
+            all = all.union(fallback.releases);
             reasons.push(format!("for the rest {}", fallback.because));
         } else if parts.iter().any(uses_named) {
             reasons.insert(0, self.settings.client.by.to_string());
         }
         let from = if named.is_empty() { ReleaseOrigin::File } else { ReleaseOrigin::Settings };
-        ReleaseSelection { clients, because: reasons.join("; ").into(), from }
+        ReleaseSelection { releases: all, because: reasons.join("; ").into(), from }
     }
 }
 

@@ -372,7 +372,7 @@ impl Lookup {
         };
 
         let mut applied = FileSettings {
-            clients: VersionSet::NONE,
+            releases: VersionSet::NONE,
             partial: Vec::new(),
             client_because: Arc::default(),
             client_from: ReleaseOrigin::Nobody,

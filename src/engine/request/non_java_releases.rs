@@ -31,7 +31,7 @@ impl Lookup {
             {
                 if selected.source != ReleaseSource::Newer {
                     releases.push(ReleaseSelection {
-                        clients: selected.release.releases,
+                        releases: selected.release.releases,
                         because: selected.release.because.into(),
                         from: ReleaseOrigin::BuildFiles,
                     });

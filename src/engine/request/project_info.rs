@@ -54,7 +54,7 @@ impl ProjectInfo for Lookup {
     fn release(&self, file: &Path) -> Option<DeclaredReleases> {
         let applied = self.settings_for(&files::named_input(file, &self.here), &mut NoNotices).ok()?;
         matches!(applied.client_from, ReleaseOrigin::Settings | ReleaseOrigin::BuildFiles).then(|| {
-            DeclaredReleases { releases: applied.clients, because: applied.client_because.to_string() }
+            DeclaredReleases { releases: applied.releases, because: applied.client_because.to_string() }
         })
     }
 

@@ -35,24 +35,24 @@ impl ReleaseSpec {
     /// non-Java clients start with their family: `librdkafka-2.6.1`, `aiokafka-all`.
     pub fn parse(spec: &str) -> Result<Self, Error> {
         let spec = spec.trim();
-        let mut clients = Self::of(VersionSet::NONE, format!("--client {spec}"));
+        let mut parsed = Self::of(VersionSet::NONE, format!("--client {spec}"));
         match spec {
             "auto" => return Ok(Self::newest_known()),
-            "all" => clients.set = VersionSet::ALL,
+            "all" => parsed.set = VersionSet::ALL,
             _ => {
                 for item in spec.split(',') {
-                    let set = clients.parse_item(item.trim())?;
-                    clients.set = clients.set.union(set);
+                    let set = parsed.parse_item(item.trim())?;
+                    parsed.set = parsed.set.union(set);
                 }
             }
         }
 
         // A patch that another item selects is checked after all.
-        for patches in &mut clients.partial {
-            patches.others = patches.others.difference(clients.set);
+        for patches in &mut parsed.partial {
+            patches.others = patches.others.difference(parsed.set);
         }
-        clients.partial.retain(|patches| !patches.others.is_empty());
-        Ok(clients)
+        parsed.partial.retain(|patches| !patches.others.is_empty());
+        Ok(parsed)
     }
 
     /// Fails unless `spec` selects exactly one known release.
@@ -254,7 +254,7 @@ mod tests {
     use crate::base::version::releases;
 
     fn parse_to_string(spec: &str) -> String {
-        ReleaseSpec::parse(spec).map_or_else(|error| error.to_string(), |clients| clients.set.to_string())
+        ReleaseSpec::parse(spec).map_or_else(|error| error.to_string(), |spec| spec.set.to_string())
     }
 
     #[test]

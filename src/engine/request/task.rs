@@ -81,7 +81,7 @@ impl Task {
         classification: &Classification,
     ) -> bool {
         classification.zip_clients(file).any(|(_, part)| part.kind == Kind::Role(Role::ShareConsumer))
-            && !self.applied.clients.iter().any(|release| exists(Role::ShareConsumer, release))
+            && !self.applied.releases.iter().any(|release| exists(Role::ShareConsumer, release))
     }
 
     /// Whether a pipeline names the file as a client. For a producer or a consumer, one of Kafka's keys is then enough

@@ -118,10 +118,10 @@ impl Context {
         &self,
         task: &Task,
         file: &File<'_>,
-        clients: VersionSet,
+        releases: VersionSet,
     ) -> (Vec<Finding>, Vec<Suppressed>) {
         let options = self.options(task);
-        let findings = self.run_rules(task, file, clients);
+        let findings = self.run_rules(task, file, releases);
 
         let mut selected = deduplicate(findings, file.parsed);
         selected.retain(|finding| task.applied.selection.is_selected(finding));
@@ -132,7 +132,7 @@ impl Context {
         // A client that is checked apart from its file has none of the file's comments.
         let has_comments = task.applied.project.allows_comments() && file.parsed.whole().layered().is_none();
         let (mut findings, suppressed) = if has_comments {
-            suppress::apply(file, clients, &options, selected)
+            suppress::apply(file, releases, &options, selected)
         } else {
             (selected, Vec::new())
         };
@@ -261,7 +261,7 @@ impl Context {
     pub(crate) fn patch_differences(&self, task: &Task, file: &File<'_>) -> Vec<PatchDifference> {
         let differing = task.applied.partial.iter().filter_map(|patches| {
             let (findings, _) = self.findings(task, file, patches.all());
-            patches.find_difference(findings.iter().map(|finding| (finding.clients, finding.rule)))
+            patches.find_difference(findings.iter().map(|finding| (finding.releases, finding.rule)))
         });
         differing.collect()
     }
@@ -277,7 +277,7 @@ impl Context {
         }
 
         let file = File { id: FileId(0), parsed, classification: &classification };
-        let (findings, suppressed) = self.findings(task, &file, task.applied.clients);
+        let (findings, suppressed) = self.findings(task, &file, task.applied.releases);
         let differing = self.patch_differences(task, &file);
         Ok(FileCheckResult { classification, findings, suppressed, differing })
     }

@@ -257,7 +257,7 @@ fn add_finding(
     let mut finding = Finding {
         // Baselines tell the findings of one file apart by their keys.
         keys: vec![unmatched.at.value.clone()],
-        clients: applied.clients,
+        releases: applied.releases,
         label: Some("selects nothing".into()),
         ..engine_finding(
             FileRule::RequirementNotProved,
@@ -285,7 +285,7 @@ fn add_finding(
                 role: Kind::NotKafka.name(),
                 roles: Vec::new(),
                 role_because: "it declares requirements".into(),
-                clients: applied.clients,
+                releases: applied.releases,
                 client_because: Arc::clone(&applied.client_because),
                 allows_comments: applied.project.allows_comments(),
                 public_spans: layer.selector_spans(),

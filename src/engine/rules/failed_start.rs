@@ -31,7 +31,7 @@ impl FailedStarts {
             if is_error || is_about_idempotence {
                 failures.entry(finding.client).or_default().push(Failure {
                     inner: finding.inner.clone(),
-                    releases: finding.clients,
+                    releases: finding.releases,
                     is_conflict: is_error && is_about_idempotence,
                 });
             }
@@ -58,19 +58,19 @@ impl FailedStarts {
                 });
                 failures.map(|failure| failure.releases).fold(VersionSet::NONE, VersionSet::union)
             });
-            by_client.fold(finding.clients, VersionSet::intersection)
+            by_client.fold(finding.releases, VersionSet::intersection)
         };
         let conflicting = failing_releases(true);
         let failing = failing_releases(false);
 
         if !conflicting.is_empty() && rule(finding.rule).is_some_and(|rule| rule.category == "producer") {
-            finding.clients = finding.clients.difference(conflicting);
-            if finding.clients.is_empty() {
+            finding.releases = finding.releases.difference(conflicting);
+            if finding.releases.is_empty() {
                 return false;
             }
         }
 
-        if finding.clients.overlaps(failing) {
+        if finding.releases.overlaps(failing) {
             finding.message.assume_start();
         }
         true

@@ -73,7 +73,7 @@ pub(crate) fn check_requirements_and_gaps(
 
     let is_guessed = |part: usize| file.task.applied.is_release_guessed(&file.parts()[part]);
     if needs_standings && file.is_checked() && (0..file.parts().len()).any(is_guessed) {
-        let target = context.target(&file.task, &file.rule_input(id), file.task.applied.clients);
+        let target = context.target(&file.task, &file.rule_input(id), file.task.applied.releases);
         evaluation.assumed = assumed_guarantees(&target, &context.options(&file.task), &is_guessed);
     }
 
@@ -117,8 +117,8 @@ pub(crate) fn check_requirements_and_gaps(
             && let Some(release) = release_to_check(file, file.parsed.whole(), &requirements)
         {
             findings.extend(requirements.iter().filter_map(|requirement| {
-                let clients = vec![unread_key(file, gap)];
-                requirement.release_finding(&release, VersionSet::NONE, (id, place_of(gap)), clients)
+                let releases = vec![unread_key(file, gap)];
+                requirement.release_finding(&release, VersionSet::NONE, (id, place_of(gap)), releases)
             }));
         }
     }
@@ -129,14 +129,14 @@ pub(crate) fn check_requirements_and_gaps(
         }
     }
 
-    let clients = file.task.applied.releases_for_file(&file.parsed).clients;
+    let releases = file.task.applied.releases_for_file(&file.parsed).releases;
     for finding in &mut findings {
-        finding.clients = clients;
+        finding.releases = releases;
     }
 
     // Check the clients that were read.
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
-        let target = context.target(&file.task, &file.rule_input(id), file.task.applied.clients);
+        let target = context.target(&file.task, &file.rule_input(id), file.task.applied.releases);
         let mut options = context.options(&file.task);
         let applied = &file.task.applied;
         options.complete &=
@@ -194,15 +194,15 @@ fn release_to_check(
         return None;
     }
     let applied = &file.task.applied;
-    let ReleaseSelection { clients, because, from } = applied.releases_for(part);
+    let ReleaseSelection { releases, because, from } = applied.releases_for(part);
     Some(match from {
         ReleaseOrigin::Unclear if applied.is_release_newer(part) => ClientRelease::Newer,
         ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => ClientRelease::Assumed,
         ReleaseOrigin::TooOld => ClientRelease::TooOld(because),
         // A partial version is checked as its newest patch, but may mean any.
         _ => {
-            let patches = applied.partial.iter().filter(|patches| clients.contains(patches.read_as));
-            ClientRelease::Among(patches.fold(clients, |all, patches| all.union(patches.others)), because)
+            let patches = applied.partial.iter().filter(|patches| releases.contains(patches.read_as));
+            ClientRelease::Among(patches.fold(releases, |all, patches| all.union(patches.others)), because)
         }
     })
 }
@@ -277,7 +277,7 @@ pub(crate) fn window_gap_finding(
     let details = Details::new([(Argument::Fault, gap.reason.clone())]);
     let finding = Finding {
         client,
-        clients: task.applied.releases_for_file(file).clients,
+        releases: task.applied.releases_for_file(file).releases,
         ..engine_finding(FileRule::NotChecked, client.file, None, &details)
     };
     lookup.fails_on_unchecked(&task.applied.project).then_some(finding)
@@ -397,7 +397,7 @@ fn list_parts(
     detail: RowDetail,
     is_listed: impl Fn(usize) -> bool,
 ) -> Vec<ListedClient> {
-    let target = context.target(&file.task, &file.rule_input(FileId(0)), file.task.applied.clients);
+    let target = context.target(&file.task, &file.rule_input(FileId(0)), file.task.applied.releases);
     let mut clients = Vec::new();
     if file.is_checked() {
         clients = list_clients(&target, &context.options(&file.task), detail);

@@ -108,10 +108,10 @@ impl<'a> ClientGroup<'a> {
             let task = &file.task;
             options.rules.add(task.applied.selection.rules);
             if has_files && !is_one_client(id, files) {
-                let releases = task.applied.releases_for_file(&file.parsed).clients;
+                let releases = task.applied.releases_for_file(&file.parsed).releases;
                 targets.extend(context.target(task, &file.rule_input(id.file), releases).group_members());
             } else {
-                let releases = task.applied.releases_for(file.part(id)).clients;
+                let releases = task.applied.releases_for(file.part(id)).releases;
                 targets.push(context.client_target(task, file.client(id), releases));
             }
         }

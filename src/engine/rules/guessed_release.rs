@@ -57,7 +57,7 @@ pub(super) fn downgrade_for_guessed_release(
         {
             return None;
         }
-        if is_removed || !finding.clients.contains(Version::NEWEST) {
+        if is_removed || !finding.releases.contains(Version::NEWEST) {
             return is_removed.then_some(DowngradeReason::RemovedSetting);
         }
 
@@ -67,7 +67,7 @@ pub(super) fn downgrade_for_guessed_release(
         let instead = |release| {
             let others = problems.about_same_settings(finding).filter(|other| {
                 other.at.is_some()
-                    && other.clients.contains(release)
+                    && other.releases.contains(release)
                     && !reported.contains(&(finding.client, other.rule, other.at.clone()))
             });
             others.max_by_key(|other| other.severity).map(|other| &other.message)
@@ -132,7 +132,7 @@ fn may_vary_by_release(finding: &Finding) -> bool {
         || finding.outcome == Outcome::RefusesToStart
         || PolicyFlag::RecentReleasesOnly.applies_to(finding)
         || rule(finding.rule)
-            .is_some_and(|rule| !LIKELY_RELEASES.iter().all(|release| rule.clients.contains(*release)))
+            .is_some_and(|rule| !LIKELY_RELEASES.iter().all(|release| rule.java_releases.contains(*release)))
 }
 
 fn newest_release_supporting_role(releases: VersionSet, finding: &Finding) -> Option<Version> {
@@ -164,7 +164,7 @@ impl OtherProblems {
             if is_failure(finding) {
                 for role in &finding.roles {
                     let releases = failing.entry((finding.client, *role)).or_insert(VersionSet::NONE);
-                    *releases = releases.union(finding.clients);
+                    *releases = releases.union(finding.releases);
                 }
             }
         }
@@ -191,7 +191,7 @@ impl OtherProblems {
                 && (other.rule, &other.at, other.keys.first()) == (error.rule, &error.at, error.keys.first())
         });
         let failures = self.about_same_settings(error).filter(|other| is_failure(error) && is_failure(other));
-        same.chain(failures).map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
+        same.chain(failures).map(|other| other.releases).fold(VersionSet::NONE, VersionSet::union)
     }
 
     /// Returns the releases on which the finding's client fails to start for any reason.
@@ -204,7 +204,7 @@ impl OtherProblems {
     fn releases_with_setting_problems(&self, finding: &Finding) -> VersionSet {
         let problems =
             places(finding).flat_map(|at| self.at(at).filter(move |other| other.at.as_ref() == at));
-        problems.map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
+        problems.map(|other| other.releases).fold(VersionSet::NONE, VersionSet::union)
     }
 }
 

@@ -95,7 +95,7 @@ pub(super) fn overruled_releases(
         match selection.from {
             ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => None,
             ReleaseOrigin::TooOld => Some(VersionSet::ALL),
-            _ => Some(selection.clients),
+            _ => Some(selection.releases),
         }
     } else {
         let path = inventory.cache.path(file.parsed.source());
@@ -105,7 +105,7 @@ pub(super) fn overruled_releases(
 
     let declared = || Some(ReleaseSpec::parse(&spec.value).ok().filter(|spec| !spec.assumed)?.set);
     let releases = built.or_else(declared)?.of_family(part.family());
-    (!releases.overlaps(applied.releases_for(part).clients)).then(|| (releases, outer.requirements(path)))
+    (!releases.overlaps(applied.releases_for(part).releases)).then(|| (releases, outer.requirements(path)))
 }
 
 /// Returns the last own file of a client that inherits requirements, with its project.

@@ -35,7 +35,7 @@ pub(super) fn add_hidden_mistake(findings: &mut Vec<Finding>, as_java: Vec<Findi
         roles: mistake.roles,
         // The question stays the same one for the hook and for baselines, whichever line causes it.
         keys: vec![key::ENABLE_IDEMPOTENCE.name().into()],
-        clients: mistake.clients,
+        releases: mistake.releases,
         client: mistake.client,
         evidence,
         ..bare_finding(question, mistake.file, mistake.at, &details)

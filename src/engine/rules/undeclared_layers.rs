@@ -56,7 +56,7 @@ pub(super) fn ask_for_order(
     let details = doubt.map_or_default(describe);
     Some(Finding {
         client: id,
-        clients: file.task.applied.releases_for(client).clients,
+        releases: file.task.applied.releases_for(client).releases,
         withholds_proof: needs_proof,
         ..engine_finding(FileRule::LayersUndeclared, id.file, at, &details)
     })

@@ -101,7 +101,7 @@ impl Simulation {
 
 /// Resolves a configuration's clients with the given role on each of their releases.
 fn resolve<'a>(task: &Task, config: &'a ClientConfig<'a>, role: Role) -> Vec<ResolvedClient<'a>> {
-    let releases = task.applied.releases_for(config.client).clients;
+    let releases = task.applied.releases_for(config.client).releases;
     let clients = releases.iter().flat_map(|version| config.resolve(version));
     clients.filter(|client| client.effective.role == role && !client.effective.is_assigned).collect()
 }

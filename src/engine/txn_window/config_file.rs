@@ -47,6 +47,6 @@ impl<'a> EditedConfig<'a> {
             Some(old) => write_over(self.path, old.as_bytes(), self.new.as_bytes()),
             None => create_new(self.path, self.new.as_bytes()),
         };
-        written.map_err(|error| Error::Mend { path: self.shown, error })
+        written.map_err(|error| Error::Replace { path: self.shown, error })
     }
 }

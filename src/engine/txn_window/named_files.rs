@@ -77,7 +77,7 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<Vec<WindowCase>, SizingError> {
         let releases = match first_client(&participants) {
-            Some(client) => client.applied.clients,
+            Some(client) => client.applied.releases,
             None => self.requested_or_newest_releases(located, notices)?,
         };
         let is_producer_on_disk = |participant: &&Participant| {

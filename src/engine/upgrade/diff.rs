@@ -94,20 +94,20 @@ impl Diff {
         let mut listed = Vec::new();
         for (index, (side, release)) in sides.iter_mut().zip(&self.releases).enumerate() {
             release.as_deref().map(ReleaseSpec::expect_known).transpose()?;
-            let clients = release.as_deref().map(ReleaseSpec::parse).transpose()?;
-            for note in clients.iter().flat_map(|clients| &clients.notes) {
+            let requested = release.as_deref().map(ReleaseSpec::parse).transpose()?;
+            for note in requested.iter().flat_map(|spec| &spec.notes) {
                 notices.note(note);
             }
-            side.is_pinned = clients.is_some();
+            side.is_pinned = requested.is_some();
 
             for (position, file) in side.files.iter_mut().enumerate() {
                 let applied = || {
-                    let releases = file.task.applied.releases_to_compare(&file.parsed).clients;
+                    let releases = file.task.applied.releases_to_compare(&file.parsed).releases;
                     // A build or an image is better evidence than a `client` that it contradicts.
                     let known = releases.difference(file.task.applied.certainty.named);
                     if is_one_file || known.is_empty() { releases } else { known }
                 };
-                let releases = clients.as_ref().map_or_else(applied, |clients| clients.set);
+                let releases = requested.as_ref().map_or_else(applied, |spec| spec.set);
                 // One file with several releases is compared on the oldest and the newest.
                 let release =
                     if is_one_file && index == 0 { releases.iter().next() } else { releases.newest() };

@@ -65,8 +65,8 @@ impl UpgradeEndpoints {
         }
 
         let mut read_as = task.applied.releases_to_compare(parsed);
-        let family = self.to.map_or(read_as.clients.family(), Version::family);
-        read_as.clients = read_as.clients.of_family(family);
+        let family = self.to.map_or(read_as.releases.family(), Version::family);
+        read_as.releases = read_as.releases.of_family(family);
         Ok([release_in_use(&read_as, file)?, self.to.unwrap_or(Version::newest_of(family))])
     }
 
@@ -78,7 +78,7 @@ impl UpgradeEndpoints {
         }
         let own = |client| {
             let mut read_as = task.applied.releases_to_compare_for(std::slice::from_ref(client));
-            read_as.clients = read_as.clients.of_family(of_file.family());
+            read_as.releases = read_as.releases.of_family(of_file.family());
             release_in_use(&read_as, &task.input.shown).unwrap_or(of_file)
         };
         parsed.clients().iter().map(own).collect()
@@ -88,7 +88,7 @@ impl UpgradeEndpoints {
     pub(super) fn missing_family(&self, task: &Task, file: &ParsedFile) -> Option<Family> {
         self.to
             .map(Version::family)
-            .filter(|family| task.applied.releases_for_file(file).clients.of_family(*family).is_empty())
+            .filter(|family| task.applied.releases_for_file(file).releases.of_family(*family).is_empty())
     }
 }
 
@@ -102,6 +102,6 @@ fn release_in_use(read_as: &ReleaseSelection, file: &str) -> Result<Version, Err
             let because = read_as.because.trim_start_matches("the newest known release, since ");
             Err(Error::UnclearReleaseInUse { file: file.to_owned(), because: because.to_owned() })
         }
-        _ => read_as.clients.iter().next().ok_or_else(unknown),
+        _ => read_as.releases.iter().next().ok_or_else(unknown),
     }
 }

@@ -166,12 +166,13 @@ fn ignored_or_deprecated_keys<'a>(
     let parsed = &document.clone().into();
     let findings = check(&File { id: file.id, parsed, classification }, path.releases(), &options);
 
-    let is_new =
-        |finding: &&Finding| finding.clients.contains(to.version) && !finding.clients.contains(from.version);
+    let is_new = |finding: &&Finding| {
+        finding.releases.contains(to.version) && !finding.releases.contains(from.version)
+    };
     let new_findings = findings.iter().filter(|finding| finding.roles.contains(&client.role)).filter(is_new);
     let changes = new_findings.flat_map(|finding| {
         let rule = rule(finding.rule);
-        let since = path.true_since_release(|version, _| finding.clients.contains(version));
+        let since = path.true_since_release(|version, _| finding.releases.contains(version));
         let keys = rule.into_iter().flat_map(reported_keys);
         let entries = keys.filter_map(|key| to.setting(*key)?.entry());
         let status = rule.and_then(reported_status);

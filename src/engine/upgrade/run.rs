@@ -340,9 +340,10 @@ impl LoadedUpgrade {
 
         let client_findings = || findings.for_client(client_ref.subject);
         let changed_findings = client_findings().filter(|finding| {
-            client.is_first && finding.clients.contains(from) != finding.clients.contains(to)
+            client.is_first && finding.releases.contains(from) != finding.releases.contains(to)
         });
-        let (mut new, mut gone) = changed_findings.cloned().partition(|finding| finding.clients.contains(to));
+        let (mut new, mut gone) =
+            changed_findings.cloned().partition(|finding| finding.releases.contains(to));
         remove_milder_findings(&mut new, &mut gone);
 
         // Connectors and clients in code are each pinned separately.
@@ -365,7 +366,7 @@ impl LoadedUpgrade {
             let is_reported = |(after, refusal): &(&Effective<'_>, Refusal)| {
                 reports_failure(finding, refusal, after, client_ref.configured)
             };
-            finding.clients.contains(to) && failure.as_ref().is_some_and(is_reported)
+            finding.releases.contains(to) && failure.as_ref().is_some_and(is_reported)
         };
 
         let options = &self.options;

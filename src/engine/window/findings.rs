@@ -68,7 +68,7 @@ pub(super) fn check_files(
             let line = finding.at.as_ref().map(FileSpan::line);
             let place = Some((source.name().to_owned(), line));
             let note = finding_to_note(&finding, |text| secrets.clean(text).into_owned());
-            notes.push((finding.clients, Note { place, about, ..note }));
+            notes.push((finding.releases, Note { place, about, ..note }));
         }
     }
     notes
@@ -82,7 +82,7 @@ fn is_linted_with(part: &Participant, other: &Participant) -> bool {
 /// Lints a synthetic configuration built from the values in `answer`. Rules that have already been reported
 /// are omitted. `timeout_key` is the key under which the client or its framework gets the timeout.
 pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
-    let (Some(timeout), Some(client)) = (answer.timeout(), answer.clients.newest()) else {
+    let (Some(timeout), Some(client)) = (answer.timeout(), answer.releases.newest()) else {
         return Vec::new();
     };
 

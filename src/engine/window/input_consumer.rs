@@ -223,7 +223,7 @@ pub(super) fn match_environments(
 
     // An unknown interval comes last, so that it cannot hide one that is too short.
     consumers.sort_by_cached_key(|consumer| {
-        let interval = consumer.applied.clients.newest().and_then(|release| consumer.poll_interval(release));
+        let interval = consumer.applied.releases.newest().and_then(|release| consumer.poll_interval(release));
         (interval.is_none(), interval)
     });
     if !consumers.is_empty() {

@@ -67,7 +67,7 @@ impl Participant {
 
         if self.role != Role::Consumer {
             loaders.retain(|loader| {
-                TransactionUse::of_settings(loader, loader.applied.clients.newest()).is_possible()
+                TransactionUse::of_settings(loader, loader.applied.releases.newest()).is_possible()
             });
         }
         if loaders.iter().any(Self::is_known_input) {

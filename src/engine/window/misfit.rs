@@ -78,7 +78,7 @@ impl Misfit {
 
         if !answer.transactions_work() {
             let error = answer.notes.iter().find(|note| note.severity == Severity::Error);
-            let no_support = || format!("{} has no transactions", answer.clients.format_with_library());
+            let no_support = || format!("{} has no transactions", answer.releases.format_with_library());
             add(Self::WILL_NOT_WORK, error.map_or_else(no_support, |note| note.message.clone()));
         }
         if solution.breaks_requirement {
@@ -121,7 +121,7 @@ pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipe
     let answer = solution.answer();
     let name = shell_word(pipeline);
 
-    if let Some(remedy) = answer.mends.first() {
+    if let Some(remedy) = answer.remedies.first() {
         return format!(
             "{}, because {}; then run `ackward txn-window --pipeline {name} {} --save --fix`",
             remedy.change(&answer.inputs, answer.interruption),

@@ -106,7 +106,7 @@ impl Participant {
     pub(crate) fn new(role: Role, task: &Task, input: &Input, client: Client) -> Self {
         let release = task.applied.releases_for(&client);
         let applied = Arc::new(FileSettings {
-            clients: release.clients,
+            releases: release.releases,
             client_because: release.because,
             client_from: release.from,
             ..FileSettings::clone(&task.applied)
@@ -150,9 +150,9 @@ impl Participant {
 
     /// Sets the client releases to check. If `has_one_role` is true, also assigns this participant's role to
     /// the whole file.
-    pub(crate) fn set_releases(&mut self, clients: VersionSet, has_one_role: bool) {
+    pub(crate) fn set_releases(&mut self, releases: VersionSet, has_one_role: bool) {
         let role = has_one_role.then(|| (self.role, "its role in the pipeline".to_owned()));
-        self.applied = Arc::new(FileSettings { clients, role, ..FileSettings::clone(&self.applied) });
+        self.applied = Arc::new(FileSettings { releases, role, ..FileSettings::clone(&self.applied) });
     }
 
     /// Returns the files that configure the participant, some of them more than once.
@@ -208,7 +208,7 @@ impl Participant {
         if self.role != Role::Producer || self.applied.complete {
             return false;
         }
-        let Some(release) = self.applied.clients.newest() else { return false };
+        let Some(release) = self.applied.releases.newest() else { return false };
         let Some(id) = key::TRANSACTIONAL_ID.counterpart(release.family()) else { return false };
 
         let accepts_id = self.resolve(release, |config, client| {
@@ -295,7 +295,7 @@ impl Participant {
     /// Whether this is a worker whose policy forbids connectors to override the timeout.
     fn forbids_override(&self) -> bool {
         let rejects = |release| rejects_override(&self.configured, key::TRANSACTION_TIMEOUT_MS, release);
-        self.role == Role::ConnectWorker && self.applied.clients.newest().is_some_and(rejects)
+        self.role == Role::ConnectWorker && self.applied.releases.newest().is_some_and(rejects)
     }
 
     pub(crate) fn uses_two_phase_commit(&self, release: Version) -> bool {

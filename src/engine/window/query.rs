@@ -276,7 +276,7 @@ impl Query {
             ));
             solution.missing_units = Some(numbers);
             for answer in solution.answers_mut() {
-                answer.mends.clear();
+                answer.remedies.clear();
             }
             return Ok(solution);
         }

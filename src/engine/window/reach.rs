@@ -218,7 +218,7 @@ impl EditReach {
 impl ValueChange {
     /// Compares the written settings. A source that was not read may replace a new value, but it may also keep it.
     fn between(before: &Participant, after: &Participant) -> Self {
-        let Some(release) = before.applied.clients.newest() else { return Self::None };
+        let Some(release) = before.applied.releases.newest() else { return Self::None };
         let [old, new] = [before, after].map(Participant::configs);
         let [old, new] = [&old, &new]
             .map(|configs| configs.iter().flat_map(|config| config.resolve_known_settings(None, release)));

@@ -101,7 +101,7 @@ impl SavedClient<'_> {
                     conflict.reason()
                 )
             }
-            Some(FoundEdit::Refused(EditRefusal::Shortens(others))) if answer.mends.is_empty() => {
+            Some(FoundEdit::Refused(EditRefusal::Shortens(others))) if answer.remedies.is_empty() => {
                 let line = advised.unwrap_or_default().format_assignment(answer.timeout_key);
                 format!(
                     "give only this client {line}, because its present line also sets the timeout of {others}"
@@ -125,7 +125,7 @@ impl SavedClient<'_> {
     /// Adds what the new timeout does not solve, and what it risks. A risk makes the fix unsafe.
     fn add_caveats(&self, finding: &mut Finding, answer: &Answer, outcome: Option<&FoundEdit>) {
         // If no timeout fits, the fix only writes the best available one.
-        if let Some(remedy) = answer.mends.first()
+        if let Some(remedy) = answer.remedies.first()
             && let Some(fix) = &mut finding.fix
         {
             let change = remedy.change(&answer.inputs, answer.interruption);
@@ -258,7 +258,7 @@ impl SavedClient<'_> {
             evidence: client.listed.evidence,
             keys: vec![query.request.timeout_key.unwrap_or(key::TRANSACTION_TIMEOUT_MS.name()).into()],
             roles: query.owner().map(|owner| owner.role).into_iter().collect(),
-            clients: releases,
+            releases: releases,
             ..engine_finding(
                 rule,
                 file,

@@ -268,7 +268,7 @@ impl SavedWindow {
         let listed = match client {
             Some(client) => client.listed.clone(),
             None => ListedClient {
-                releases: owner.applied.clients,
+                releases: owner.applied.releases,
                 ..ListedClient::unresolved(
                     &owner.configured,
                     None,

@@ -148,7 +148,7 @@ impl Grammar for EmbeddedGrammar {
         self.mapped_document().problems(is_key)
     }
 
-    fn mended(&self, _: &Document, problem: &SyntaxProblem) -> Vec<Change> {
+    fn edits_for_problem(&self, _: &Document, problem: &SyntaxProblem) -> Vec<Change> {
         self.mapped_document().fixes_for(problem)
     }
 }

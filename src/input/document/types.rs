@@ -173,7 +173,7 @@ pub trait Grammar: Send + Sync {
     }
 
     /// Returns the edits that fix a syntax problem, or none if the intended text is uncertain.
-    fn mended(&self, _document: &Document, _problem: &SyntaxProblem) -> Vec<Change> {
+    fn edits_for_problem(&self, _document: &Document, _problem: &SyntaxProblem) -> Vec<Change> {
         Vec::new()
     }
 
@@ -342,10 +342,10 @@ impl Document {
         self.parsed.grammar.problems(self, is_key)
     }
 
-    /// Returns the edits that fix a syntax problem; see [`Grammar::mended`].
+    /// Returns the edits that fix a syntax problem; see [`Grammar::edits_for_problem`].
     #[must_use]
     pub fn fixes_for(&self, problem: &SyntaxProblem) -> Vec<Change> {
-        self.parsed.grammar.mended(self, problem)
+        self.parsed.grammar.edits_for_problem(self, problem)
     }
 
     #[inline]

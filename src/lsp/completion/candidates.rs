@@ -50,7 +50,7 @@ pub(super) fn find(
     let mut candidates = Vec::new();
     if typed.starts_with("spring.k") || (is_application && may_be_spring) {
         candidates.extend(
-            spring_properties(cursor, clients.project_settings.clients.newest()?)
+            spring_properties(cursor, clients.project_settings.releases.newest()?)
                 .chain(spring_map_prefixes(cursor)),
         );
     }
@@ -73,7 +73,7 @@ pub(super) fn find(
     for (config, releases) in
         clients.configs().filter(|(config, _)| document.is_same_file(config.client.source()))
     {
-        candidates.extend(insertable_keys(&config, releases.clients.newest()?, cursor));
+        candidates.extend(insertable_keys(&config, releases.releases.newest()?, cursor));
     }
     Some(candidates)
 }
@@ -123,7 +123,7 @@ fn probe_typed_prefixes(document: OpenDocument<'_>, cursor: &Cursor<'_>) -> Opti
     for (config, releases) in clients.configs() {
         let received = || config.settings.explicit.iter().map(|setting| setting.key);
         for (prefix, _) in probes.iter().filter(|(_, probe)| received().any(|key| key == probe)) {
-            let keys = available_keys(&config, releases.clients.newest()?).into_iter();
+            let keys = available_keys(&config, releases.releases.newest()?).into_iter();
             candidates.extend(keys.filter_map(|(key, info)| {
                 make_candidate(&config, cursor, format!("{prefix}{key}"), &key, info)
             }));

@@ -145,11 +145,14 @@ pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
         parts.push(format!("for {}", join_or(&roles)));
     }
 
-    if finding.clients != file.clients && !finding.clients.is_empty() {
+    if finding.releases != file.releases && !finding.releases.is_empty() {
         // A broker, or a service that loads a shared file, may have a release other than the file's.
-        let checked =
-            if finding.clients.difference(file.clients).is_empty() { file.clients } else { VersionSet::ALL };
-        parts.push(format!("on {}", format_releases(finding.clients, checked)));
+        let checked = if finding.releases.difference(file.releases).is_empty() {
+            file.releases
+        } else {
+            VersionSet::ALL
+        };
+        parts.push(format!("on {}", format_releases(finding.releases, checked)));
     }
 
     if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }

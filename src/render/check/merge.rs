@@ -64,7 +64,7 @@ fn follows_from(failure: &Finding, finding: &Finding, facts: &Shortfall) -> bool
     let related = failure.related.iter().filter(|related| related.file == finding.file);
     (facts.is_set || !facts.is_certain)
         && demands_guarantee(facts.demands())
-        && (failure.clients, &failure.inner) == (finding.clients, &finding.inner)
+        && (failure.releases, &failure.inner) == (finding.releases, &finding.inner)
         && related
             .map(|related| Some(related.at.span))
             .chain([failure.span()])
@@ -205,7 +205,7 @@ impl Mistake<'_> {
                 // No edit that provides one guarantee removes another.
                 let edits_agree = other.help() == finding.help()
                     || (demands_guarantee(&unmet.demands) && demands_guarantee(&new.demands));
-                edits_agree && (other.clients, &other.inner) == (finding.clients, &finding.inner)
+                edits_agree && (other.releases, &other.inner) == (finding.releases, &finding.inner)
             })
         };
         (facts.key, facts.is_set) == (shortfall.key, shortfall.is_set)
@@ -244,8 +244,8 @@ impl Mistake<'_> {
                 && rule.keys.iter().any(|name| DeliveryUse::Decisive.is_suggested_by(&name.to_lowercase()));
 
             // A finding about a failure is merged only if it applies to exactly the same releases.
-            let has_same_releases = rule.clients == finding.clients
-                || (rule.outcome == Outcome::WeakerGuarantee && rule.clients.overlaps(finding.clients));
+            let has_same_releases = rule.releases == finding.releases
+                || (rule.outcome == Outcome::WeakerGuarantee && rule.releases.overlaps(finding.releases));
             (has_same_fix || reports_effect || misspells_key || causes_loss) && has_same_releases
         })
     }
@@ -422,7 +422,7 @@ impl Mistake<'_> {
         }
 
         let adds_facts = |rule: &&&Finding| {
-            rule.outcome != Outcome::WeakerGuarantee || (losses.is_empty() && rule.clients == first.clients)
+            rule.outcome != Outcome::WeakerGuarantee || (losses.is_empty() && rule.releases == first.releases)
         };
         let is_certain = self.shortfalls.iter().all(|(_, facts)| facts.is_certain);
         let mut message = clauses.join("; ");

@@ -129,7 +129,7 @@ fn finding_to_sarif(report: &Report, shown: &DisplayFinding<'_>) -> Value {
             "outcome": finding.outcome.name(),
             "role": finding.role().name(),
             "keys": shown.keys,
-            "clients": release_names(finding.clients),
+            "clients": release_names(finding.releases),
         },
     });
 

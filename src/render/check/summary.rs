@@ -76,8 +76,8 @@ fn checked_files(report: &Report) -> impl Iterator<Item = &ReportedFile> {
 
 /// Returns the `checked against …` clause, or an empty string if the files have different releases.
 pub(super) fn release_clause(report: &Report) -> String {
-    let first = checked_files(report).next().map(|file| file.clients);
-    match first.filter(|first| checked_files(report).all(|file| file.clients == *first)) {
+    let first = checked_files(report).next().map(|file| file.releases);
+    match first.filter(|first| checked_files(report).all(|file| file.releases == *first)) {
         Some(set) if set == VersionSet::ALL => format!(", checked against all {} known releases", set.len()),
         Some(set) if set != set.intersection(VersionSet::ALL) => {
             format!(", checked against {}", set.format_with_library())

@@ -315,7 +315,7 @@ mod tests {
             at: spans.first().copied().map(at),
             keys: vec!["acks".into()],
             roles: vec![Role::Producer],
-            clients: VersionSet::one(release!("3.0.1")),
+            releases: VersionSet::one(release!("3.0.1")),
             message: "acks=1 silently disables idempotence".into(),
             label: Some("a retry can now write a record twice".into()),
             advice: crate::analysis::finding::Advice::new(
@@ -337,7 +337,7 @@ mod tests {
             role: "producer",
             roles: vec![Role::Producer],
             role_because: String::new(),
-            clients: set,
+            releases: set,
             client_because: "".into(),
             allows_comments: true,
             public_spans: Vec::new(),

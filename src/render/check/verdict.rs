@@ -220,7 +220,7 @@ impl RunVerdict<'_> {
     pub(crate) fn assumption_behind(&self, blocking: &[&Finding]) -> Option<String> {
         let rows = self.clients.iter().filter(|client| client.is_release_assumed);
         let assumed = rows.fold(self.assumed, |releases, client| releases.union(client.releases));
-        if !blocking.iter().any(|finding| finding.clients.overlaps(assumed)) {
+        if !blocking.iter().any(|finding| finding.releases.overlaps(assumed)) {
             return None;
         }
         Some(format!("This check assumed {}.", self.describe_assumption()?))
@@ -335,7 +335,7 @@ fn files_without_role(report: &Report) -> impl Iterator<Item = &ReportedFile> + 
 fn unknown_role_note(report: &Report) -> Option<String> {
     let files = files_without_role(report);
     let name = escaped(files.clone().next()?.source().name());
-    let releases = files.clone().map(|file| file.clients).fold(VersionSet::NONE, VersionSet::union);
+    let releases = files.clone().map(|file| file.releases).fold(VersionSet::NONE, VersionSet::union);
     let with_bug = Era::DefaultNotApplied.among(releases);
     let risk = if with_bug.is_empty() {
         String::new()

@@ -100,7 +100,7 @@ fn write_inputs(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "### Inputs\n")?;
     write_table(&heading, &rows, out)?;
 
-    let on = format!("on {}", answer.clients.format_with_library());
+    let on = format!("on {}", answer.releases.format_with_library());
     match answer.driver {
         Some(driver) => writeln!(out, "Effective values for {}, {on}.\n", driver.description())?,
         None => writeln!(out, "Effective values {on}.\n")?,
@@ -253,7 +253,7 @@ fn write_remedies(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     if let Some(message) = messages::no_cheap_remedy_note(answer) {
         writeln!(out, "{}.\n", capitalise(message))?;
     }
-    for (index, remedy) in answer.mends.iter().enumerate() {
+    for (index, remedy) in answer.remedies.iter().enumerate() {
         writeln!(out, "{}. {}", index + 1, messages::describe_remedy(remedy, answer))?;
     }
     writeln!(out)

@@ -54,7 +54,7 @@ impl WindowView {
             remarks: note_rows(answer),
             fixes: poll_fix
                 .into_iter()
-                .chain(answer.mends.iter().map(|fix| messages::describe_remedy(fix, answer)))
+                .chain(answer.remedies.iter().map(|fix| messages::describe_remedy(fix, answer)))
                 .collect(),
             chart: stall_chart(answer),
             derivation: derivation_steps(answer, advice),

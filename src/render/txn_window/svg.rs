@@ -188,7 +188,7 @@ fn detail_rows(answer: &Answer, advice: Advice) -> Vec<(&'static str, String)> {
     let errors = answer.notes.iter().filter(|note| note.severity == Severity::Error);
     rows.extend(errors.map(|note| ("error", note.line())));
     rows.extend(messages::describe_shortfall(answer).map(|message| ("window", message)));
-    rows.extend(answer.mends.iter().map(|remedy| ("fix", messages::describe_remedy(remedy, answer))));
+    rows.extend(answer.remedies.iter().map(|remedy| ("fix", messages::describe_remedy(remedy, answer))));
     rows
 }
 

@@ -281,7 +281,7 @@ impl<'a> Page<'a> {
         }
 
         // The summary has the cheapest change.
-        let others = answer.mends.get(1..).unwrap_or_default();
+        let others = answer.remedies.get(1..).unwrap_or_default();
         if !others.is_empty() {
             writeln!(self.out)?;
             self.fill(
@@ -306,7 +306,7 @@ impl<'a> Page<'a> {
         }
 
         writeln!(self.out)?;
-        let on = format!("on {}:", answer.clients.format_with_library());
+        let on = format!("on {}:", answer.releases.format_with_library());
         let intro =
             answer.driver.map_or_else(|| on.clone(), |driver| format!("for {}, {on}", driver.description()));
         self.fill(MARGIN, MARGIN, &intro, Style::new())?;

@@ -100,7 +100,7 @@ pub(super) fn finding_lines(client: &ClientUpgrade<'_>, hidden: &Secrets) -> Vec
 /// failure, a key whose status changes, a resolved finding whose setting has a new finding, and a setting
 /// that both releases ignore for different reasons.
 fn is_already_reported(client: &ClientUpgrade<'_>, finding: &Finding, other_findings: &[Finding]) -> bool {
-    let is_resolved = finding.clients.contains(client.from);
+    let is_resolved = finding.releases.contains(client.from);
     let is_start_reported = || {
         is_resolved
             || client.given.inner.is_some()

@@ -29,9 +29,13 @@ pub(super) fn parse(text: &str) -> ReleaseMatch {
                 "a build of the unknown Confluent Platform version {platform}"
             ));
         };
-        let clients = releases_beginning_with(apache);
+        let releases = releases_beginning_with(apache);
         let note = Some(format!("{text} is Confluent's build of {apache}"));
-        return if clients.is_empty() { ReleaseMatch::TooOld } else { ReleaseMatch::Releases(clients, note) };
+        return if releases.is_empty() {
+            ReleaseMatch::TooOld
+        } else {
+            ReleaseMatch::Releases(releases, note)
+        };
     }
 
     if let Some(range) = text.strip_prefix(['[', '(', ']']) {
@@ -135,21 +139,21 @@ fn parse_range(text: &str, range: &str) -> Option<ReleaseMatch> {
     let bound = |text: &str, open: Version| if text.is_empty() { Some(open) } else { Version::parse(text) };
     let (low, high) = (bound(low, Version::OLDEST)?, bound(high, Version::NEWEST)?);
 
-    let clients: VersionSet = RELEASES
+    let releases: VersionSet = RELEASES
         .iter()
         .filter(|release| **release >= low && **release <= high)
         .filter(|release| (closed_below || **release != low) && (closed_above || **release != high))
         .copied()
         .collect();
-    Some(if clients.is_empty() && high <= Version::OLDEST {
+    Some(if releases.is_empty() && high <= Version::OLDEST {
         ReleaseMatch::TooOld
     } else {
-        select_newest(text, clients)
+        select_newest(text, releases)
     })
 }
 
-fn select_newest(text: &str, clients: VersionSet) -> ReleaseMatch {
-    match clients.newest() {
+fn select_newest(text: &str, releases: VersionSet) -> ReleaseMatch {
+    match releases.newest() {
         Some(newest) => {
             let note = format!("{text} read as {newest}, the newest known release that it allows");
             ReleaseMatch::Releases(VersionSet::one(newest), Some(note))

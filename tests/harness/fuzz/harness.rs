@@ -28,16 +28,16 @@ pub fn check(input: &[u8], extensions: &[&str]) {
 
 /// Applies all fixes. They must not break the syntax, and a second run must change nothing.
 pub fn fix(input: &[u8]) {
-    let mending = FixOptions { which: Some(FixLevel::All), only_shows: true };
-    let Some(first) = file(input).and_then(|source| run(source, mending)) else { return };
-    for fixed in &first.mended {
+    let fixes = FixOptions { which: Some(FixLevel::All), only_shows: true };
+    let Some(first) = file(input).and_then(|source| run(source, fixes)) else { return };
+    for fixed in &first.fixed {
         diff(&fixed.before, &fixed.after, TextStyle::default(), &mut sink()).unwrap();
         assert!(
             fixed.before.document().has_parse_error() || !fixed.after.document().has_parse_error(),
             "a fix broke the syntax"
         );
-        let second = run(fixed.after.source().clone(), mending);
-        assert!(second.iter().flat_map(|run| &run.mended).all(|again| again.fixes == 0), "not idempotent");
+        let second = run(fixed.after.source().clone(), fixes);
+        assert!(second.iter().flat_map(|run| &run.fixed).all(|again| again.fixes == 0), "not idempotent");
     }
 }
 
@@ -68,7 +68,7 @@ fn file(input: &[u8]) -> Option<Source> {
 }
 
 /// Lints `source` on an empty in-memory file system, which keeps fuzz inputs from accessing real files.
-fn run(source: Source, mending: FixOptions) -> Option<Run> {
+fn run(source: Source, fixes: FixOptions) -> Option<Run> {
     let scope = Scope { here: "/project".into(), given: vec![source], ..Scope::default() };
-    Check { scope, mending, ..Check::default() }.run_in(Arc::new(Memory::default()), &mut NoNotices).ok()
+    Check { scope, fixes, ..Check::default() }.run_in(Arc::new(Memory::default()), &mut NoNotices).ok()
 }

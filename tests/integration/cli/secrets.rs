@@ -75,7 +75,7 @@ fn no_format_shows_a_secret() {
 fn no_fix_shows_a_secret() {
     let project = Project::with(&[("a.properties", SECRETS)]);
     let run = project.run(&["a.properties", "--client", "3.9.1", "--diff", "--unsafe-fixes"]);
-    assert!(run.out.contains('+'), "there is something to mend: {}", run.err);
+    assert!(run.out.contains('+'), "there is something to fix: {}", run.err);
     assert!(!(run.out.clone() + &run.err).replace("s3cr3t-plain", "").contains("s3cr3t"), "{}", run.out);
 }
 

@@ -103,7 +103,7 @@ fn reported_keys(
     enabled: &[&'static Rule],
     role: Role,
     lines: &BTreeMap<String, String>,
-    clients: VersionSet,
+    releases: VersionSet,
 ) -> BTreeSet<KeyId> {
     let text = lines.iter().fold(String::new(), |text, (key, value)| text + key + "=" + value + "\n");
     let document = read(Source::new("a.properties", text.into_bytes()));
@@ -112,8 +112,11 @@ fn reported_keys(
     for rule in enabled {
         options.rules.set(rule, true);
     }
-    let findings =
-        check(&File { id: FileId(0), parsed: &document, classification: &classification }, clients, &options);
+    let findings = check(
+        &File { id: FileId(0), parsed: &document, classification: &classification },
+        releases,
+        &options,
+    );
     let warnings = findings.iter().filter(|finding| finding.severity >= Severity::Warning);
     warnings.filter_map(|finding| KeyId::named(finding.keys.first()?)).collect()
 }

@@ -284,15 +284,15 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
         let text = lines.join("\n") + "\n";
         let document = read(Source::new("a.properties", text.clone().into_bytes()));
         let classification = classify(&document);
-        let clients: VersionSet = (0..3).map(|_| RELEASES[random.random_index(RELEASES.len())]).collect();
+        let releases: VersionSet = (0..3).map(|_| RELEASES[random.random_index(RELEASES.len())]).collect();
         let options = Options { complete: true, ..Options::default() };
         let found = check(
             &File { id: FileId(0), parsed: &document, classification: &classification },
-            clients,
+            releases,
             &options,
         );
         for (view, version) in
-            classification.views.iter().flat_map(|view| clients.iter().map(move |version| (view, version)))
+            classification.views.iter().flat_map(|view| releases.iter().map(move |version| (view, version)))
         {
             let settings = view.settings(document.whole()).zip(&view.seen);
             let raw_settings: Vec<RawSetting<'_>> = settings

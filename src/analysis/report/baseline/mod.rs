@@ -319,7 +319,7 @@ mod tests {
                 role: "producer",
                 roles: vec![Role::Producer],
                 role_because: String::new(),
-                clients: VersionSet::ALL,
+                releases: VersionSet::ALL,
                 client_because: "".into(),
                 allows_comments: true,
                 public_spans: Vec::new(),
@@ -333,7 +333,7 @@ mod tests {
             at: Some(at),
             keys: vec![key.to_owned(), "absent".to_owned()],
             roles: vec![Role::Producer],
-            clients: VersionSet::ALL,
+            releases: VersionSet::ALL,
             ..Finding::new("r", Severity::Warning, Outcome::Hygiene, FileId(file))
         }
     }

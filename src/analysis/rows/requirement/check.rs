@@ -112,7 +112,7 @@ fn check_part(
             &Gap::new(GapKind::ROLE, "unknown roles", UNKNOWN_ROLE),
             Some(part.key(None)),
         );
-        findings.extend(finding.map(|finding| Finding { clients: part.input.releases, ..finding }));
+        findings.extend(finding.map(|finding| Finding { releases: part.input.releases, ..finding }));
     }
 
     part.for_each_client(|config, client| {
@@ -174,7 +174,7 @@ fn check_release(
         evaluation.demands.extend(keys.into_iter().map(|key| (key, MIN_CLIENT, Proof::Proved)));
         return None;
     };
-    Some(Finding { clients: releases, roles: unique_in_order(roles), ..finding })
+    Some(Finding { releases: releases, roles: unique_in_order(roles), ..finding })
 }
 
 /// Returns the call that creates a client, or else its first line outside the files that declared clients share. That is
@@ -201,7 +201,7 @@ fn merge_finding(findings: &mut Vec<Finding>, new: Finding) {
     let Some(existing) = findings.iter_mut().find(is_equal) else { return findings.push(new) };
 
     existing.add_clients_falling_short(&new);
-    existing.clients = existing.clients.union(new.clients);
+    existing.releases = existing.releases.union(new.releases);
     existing.fix.take_if(|fix| new.fix.as_ref() != Some(fix));
     existing.roles.extend(new.roles.first().filter(|role| !existing.roles.contains(role)));
     existing.inner.extend(new.inner.into_iter().next().filter(|inner| !existing.inner.contains(inner)));

@@ -267,7 +267,7 @@ impl DemandCheck<'_> {
                 role,
                 is_late: false,
             })),
-            clients: VersionSet::one(client.effective.version),
+            releases: VersionSet::one(client.effective.version),
             ..engine_finding(broken_rule, file, entry.map(|entry| entry.location()), &details)
         };
 

@@ -62,7 +62,7 @@ pub struct Rule {
     /// The roles that the rule applies to.
     pub roles: &'static [Role],
     /// The Java client releases that the rule applies to.
-    pub clients: VersionSet,
+    pub java_releases: VersionSet,
     /// The releases of other client libraries that the rule applies to.
     other_releases: VersionSet,
     /// Whether the rule applies to complete configurations, partial ones, or both.
@@ -200,9 +200,9 @@ impl Rule {
         self.roles.contains(&role) && self.releases().contains(version)
     }
 
-    /// Returns the releases that the rule applies to, across all client libraries. [`Rule::clients`] lists
+    /// Returns the releases that the rule applies to, across all client libraries. [`Rule::java_releases`] lists
     /// only Java releases.
     pub fn releases(&self) -> VersionSet {
-        self.clients.union(self.other_releases)
+        self.java_releases.union(self.other_releases)
     }
 }

@@ -24,7 +24,7 @@ use crate::{
 pub(super) fn check_resolved_config(cx: &mut FileContext<'_>) {
     let input = cx.file;
     for file in &input.frameworks {
-        for version in cx.clients.iter().rev() {
+        for version in cx.releases.iter().rev() {
             let Some(resolved) = file.instantiate(version, cx.options.complete) else { continue };
             cx.with_releases(VersionSet::one(version), |cx| {
                 for refusal in &resolved.refusals {
@@ -161,10 +161,10 @@ const REPLACEMENTS: [(&str, &str); 10] = [
 pub(super) fn check_key_release(cx: &mut FileContext<'_>, framework: Framework, entry: ClientEntry<'_>) {
     let supported = framework.releases_of(entry.key);
     let (Some(listed), Some(last)) = (supported.iter().next(), supported.newest()) else { return };
-    if cx.clients.difference(supported).is_empty() || KeyId::named(entry.key).is_some() {
+    if cx.releases.difference(supported).is_empty() || KeyId::named(entry.key).is_some() {
         return;
     }
-    let unsupported = cx.clients.intersection(framework.releases()).difference(supported);
+    let unsupported = cx.releases.intersection(framework.releases()).difference(supported);
     // `TimeWindowedSerializer` reads these since 2.0.0, and `StreamsConfig` lists them since 2.6.1.
     let first = if entry.key.starts_with("default.windowed.") { release!("2.0.0") } else { listed };
     let replacement = REPLACEMENTS.iter().find(|(old, _)| *old == entry.key).map_or("", |(_, new)| new);

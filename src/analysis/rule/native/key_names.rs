@@ -13,6 +13,6 @@ pub(super) fn check_key_names(cx: &mut FileContext<'_>) {
             connect::converters::check_keys(cx);
             framework_keys::check_keys(cx);
         }
-        _ => cx.with_releases(cx.file.java_client_releases(cx.clients), names::check_client_keys),
+        _ => cx.with_releases(cx.file.java_client_releases(cx.releases), names::check_client_keys),
     }
 }

@@ -45,21 +45,21 @@ include!(concat!(env!("OUT_DIR"), "/native_calls.rs"));
 /// Runs the rules that check a file as a whole.
 pub(super) fn run_file_rules(
     file: &RuleInput<'_>,
-    clients: VersionSet,
+    releases: VersionSet,
     options: &Options,
     findings: &mut Collector,
 ) {
-    check_file(&mut FileContext { file, clients, options, findings });
+    check_file(&mut FileContext { file, releases, options, findings });
 }
 
 /// Runs the rules that compare a connector with its worker, or a Streams application with another.
 pub(super) fn run_pair_rules(
     file: &RuleInput<'_>,
     partner: &RuleInput<'_>,
-    clients: VersionSet,
+    releases: VersionSet,
     options: &Options,
 ) -> Vec<Finding> {
     let mut findings = Collector::default();
-    check_pair(&mut FileContext { file, clients, options, findings: &mut findings }, partner);
+    check_pair(&mut FileContext { file, releases, options, findings: &mut findings }, partner);
     findings.finish(file.client)
 }

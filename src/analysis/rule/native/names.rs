@@ -102,7 +102,7 @@ pub(super) fn check_scala_client(cx: &mut FileContext<'_>) {
         Foreign::named(entry.key)
             .is_some_and(|foreign| matches!(foreign.whose, KeyOwner::OldConsumer | KeyOwner::OldProducer))
     };
-    let releases = cx.clients.difference(cx.file.java_client_releases(cx.clients));
+    let releases = cx.releases.difference(cx.file.java_client_releases(cx.releases));
     if let Some(entry) = cx.file.client.entries().find(|entry| !releases.is_empty() && is_scala_key(entry)) {
         cx.report_at(FileRule::ScalaClient, entry).only_on(releases);
     }
@@ -143,7 +143,7 @@ fn release_support(cx: &FileContext<'_>, key: KeyId, clients: &[ClientType]) -> 
     let supported = releases_with_key(key, clients).union(undeclared);
     // Skip releases that do not have the client at all.
     let existing = clients.iter().fold(VersionSet::NONE, |set, client| set.union(client.releases()));
-    (supported, cx.clients.intersection(existing).difference(supported))
+    (supported, cx.releases.intersection(existing).difference(supported))
 }
 
 /// Reports a client key on the releases before it was added and after it was removed.
@@ -168,7 +168,7 @@ pub(super) fn check_key_release(
 
 fn check_unknown_key(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &str, clients: &[ClientType]) {
     let file = cx.file;
-    let checked = cx.clients;
+    let checked = cx.releases;
     if let Some(Foreign { whose: owner, meant: intended, .. }) = Foreign::named(name) {
         // Streams has a key of this name for its internal topics.
         let is_replication = name == "replication.factor";

@@ -20,14 +20,14 @@ pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
         let Some(setting) = entry.setting() else { continue };
         let Some(problem) = &setting.problem else { continue };
         let Some(rule) = rule(problem.rule) else { continue };
-        let releases = setting.releases.map_or(cx.clients, |affected| affected.intersection(cx.clients));
+        let releases = setting.releases.map_or(cx.releases, |affected| affected.intersection(cx.releases));
         cx.with_releases(releases, |cx| {
             cx.add_finding(rule, FindingLocation::from(entry), || problem_details(problem));
         });
     }
 
     for problem in &layered.problems {
-        let releases = problem.releases.map_or(cx.clients, |affected| affected.intersection(cx.clients));
+        let releases = problem.releases.map_or(cx.releases, |affected| affected.intersection(cx.releases));
         let Some(rule) = rule(problem.rule) else { continue };
         if !cx.options.is_enabled(rule) || releases.is_empty() {
             continue;

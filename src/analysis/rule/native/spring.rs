@@ -26,7 +26,7 @@ pub(super) fn check_properties(cx: &mut FileContext<'_>) {
     check_binding_brokers(cx);
     for entry in client.entries() {
         let Some(setting) = entry.setting() else { continue };
-        let releases = cx.clients.intersection(setting.releases.unwrap_or(VersionSet::ALL));
+        let releases = cx.releases.intersection(setting.releases.unwrap_or(VersionSet::ALL));
         if setting.problem.is_none() && !releases.is_empty() {
             check_property(cx, entry);
         }

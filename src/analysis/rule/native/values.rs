@@ -27,14 +27,14 @@ use crate::{
 /// Reports a file's placeholders in one finding, and each reference to a config provider that it does not declare.
 pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let checked = cx.clients;
+    let checked = cx.releases;
     let is_complete = cx.options.complete;
     // An application framework resolves placeholders itself.
     if file.is_application() {
         return;
     }
 
-    let with_providers = Rule::of(FileRule::ConfigProviderUndeclared).clients.intersection(checked);
+    let with_providers = Rule::of(FileRule::ConfigProviderUndeclared).java_releases.intersection(checked);
     // On older releases, a reference to a provider is a placeholder like any other.
     let mut on_older = Vec::new();
     let mut on_newer = Vec::new();

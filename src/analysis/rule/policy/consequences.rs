@@ -40,10 +40,10 @@ pub(super) fn merge_lost_idempotence(findings: &mut Vec<Finding>, options: &Opti
         for (_, main) in ranked.iter().filter(|(rank, _)| *rank < own_rank) {
             let mut places = main.related.iter().map(|related| &related.at).chain(&main.at);
             if main.severity >= finding.severity && places.any(|at| Some(at) == finding.at.as_ref()) {
-                finding.clients = finding.clients.difference(main.clients);
+                finding.releases = finding.releases.difference(main.releases);
             }
         }
-        !finding.clients.is_empty()
+        !finding.releases.is_empty()
     });
 }
 
@@ -55,7 +55,7 @@ pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, client: 
     }
     let causes: HashMap<String, _> = findings
         .iter()
-        .filter_map(|cause| Some((intended_key(cause)?, (severity_rank(cause), cause.clients))))
+        .filter_map(|cause| Some((intended_key(cause)?, (severity_rank(cause), cause.releases))))
         .collect();
     if causes.is_empty() {
         return;
@@ -69,7 +69,7 @@ pub(super) fn drop_caused_by_misnamed_keys(findings: &mut Vec<Finding>, client: 
             || PolicyFlag::MisnamedKey.applies_to(finding)
             || !absent_keys(finding, client).filter_map(|key| causes.get(key)).chain(tested).any(
                 |(cause, releases)| {
-                    severity_rank(finding) <= *cause && finding.clients.difference(*releases).is_empty()
+                    severity_rank(finding) <= *cause && finding.releases.difference(*releases).is_empty()
                 },
             )
     });

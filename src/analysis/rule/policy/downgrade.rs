@@ -32,7 +32,7 @@ impl Finding {
 
         match reason {
             DowngradeReason::AcceptedBy(other) | DowngradeReason::NoErrorOn(other, None) => {
-                let affected = text::format_releases(self.clients, VersionSet::ALL);
+                let affected = text::format_releases(self.releases, VersionSet::ALL);
                 self.message.remark(format!("on {affected}, not on {other}"));
             }
             DowngradeReason::NoErrorOn(other, Some(instead)) => self.compare_with_release(other, instead),
@@ -74,7 +74,7 @@ impl Finding {
 
     /// Adds to the message that the release `other` has the problem `instead`.
     fn compare_with_release(&mut self, other: Version, instead: &Message) {
-        let affected = text::format_releases(self.clients, VersionSet::ALL);
+        let affected = text::format_releases(self.releases, VersionSet::ALL);
         let Some(setting) = instead.setting().filter(|setting| self.message.setting() == Some(setting))
         else {
             return self.message.restate(|text| format!("on {affected}, {text}; on {other}, {instead}"));

@@ -88,7 +88,7 @@ pub(super) fn asks_for_the_default(input: &RuleInput<'_>, finding: &Finding) -> 
     }
 
     let Some((_, name)) = closest_known_key(raw_key) else { return false };
-    let releases = if input.is_release_guessed { VersionSet::ALL } else { finding.clients };
+    let releases = if input.is_release_guessed { VersionSet::ALL } else { finding.releases };
     input.client.family() == Family::Java
         && releases.iter().all(|release| runs_with(input, name, entry.marked_value(), release))
 }

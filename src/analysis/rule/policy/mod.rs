@@ -255,7 +255,7 @@ fn finalize(
         finding.severity = *severity;
     }
 
-    finding.corrections = effective_corrections(&finding.corrections, input, finding.clients);
+    finding.corrections = effective_corrections(&finding.corrections, input, finding.releases);
     finding.evidence = evidence;
     finding.client = input.client_id;
 }

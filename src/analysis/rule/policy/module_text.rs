@@ -42,7 +42,7 @@ impl Finding {
         }
         // Other libraries reject an unknown key. The Java client only misses the intended one, which code may set.
         let fails_to_start = self.outcome == Outcome::RefusesToStart;
-        if fails_to_start && !self.clients.overlaps(VersionSet::ALL) {
+        if fails_to_start && !self.releases.overlaps(VersionSet::ALL) {
             return true;
         }
         let is_costly = fails_to_start || concerns_delivery_or_security(self);

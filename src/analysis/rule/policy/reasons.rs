@@ -80,7 +80,7 @@ pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Fin
 
     let releases = with_name.intersection(key.releases(role));
     !releases.is_empty()
-        && !releases.overlaps(finding.clients)
+        && !releases.overlaps(finding.releases)
         && input.client.layered().is_some_and(|client| client.release_source.is_assumed())
 }
 

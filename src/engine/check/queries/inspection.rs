@@ -42,7 +42,7 @@ pub(crate) fn inspect_clients<T>(
         }
 
         let secrets = Secrets::of(&file.parsed);
-        let target = context.target(&file.task, &file.rule_input(FileId(0)), file.task.applied.clients);
+        let target = context.target(&file.task, &file.rule_input(FileId(0)), file.task.applied.releases);
         for_each_resolved_client(&target, &context.options(&file.task), |part, client| {
             let inner = client.inner.map(|inner| inner.qualified_name());
             for (row, row_results) in rows[first..].iter().zip(&mut results[first..]) {

@@ -52,7 +52,7 @@ impl OverrideEffect {
         let key = KeyId::named(change.key).and_then(|key| key.counterpart(part.client.family()));
         let value = literal(change.value).unwrap_or_else(|| UNKNOWN.into());
         let weakened = Weakening::of(change.key, change.value).map(|weak| weak.guarantee);
-        let releases = file.task.applied.releases_for(part.client).clients;
+        let releases = file.task.applied.releases_for(part.client).releases;
 
         let mut effect = Self::default();
         for config in ClientConfig::of(part.client, part.classification, file.task.applied.complete) {

@@ -79,7 +79,7 @@ impl Grammar for Properties {
         problems::problems(document, is_key)
     }
 
-    fn mended(&self, document: &Document, problem: &SyntaxProblem) -> Vec<Change> {
+    fn edits_for_problem(&self, document: &Document, problem: &SyntaxProblem) -> Vec<Change> {
         problem.entry.map_or_default(|index| fix_problem(document.entry(index), problem))
     }
 }

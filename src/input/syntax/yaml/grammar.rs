@@ -145,7 +145,7 @@ impl Grammar for Yaml {
         problems
     }
 
-    fn mended(&self, _: &Document, problem: &SyntaxProblem) -> Vec<Change> {
+    fn edits_for_problem(&self, _: &Document, problem: &SyntaxProblem) -> Vec<Change> {
         self.about.text.as_ref().map_or_default(|text| text.mapped_document().fixes_for(problem))
     }
 

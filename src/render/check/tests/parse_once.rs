@@ -80,7 +80,7 @@ fn writing_a_baseline_does_not_reparse_files() {
 #[test]
 fn editing_parses_a_file_a_bounded_number_of_times() {
     let options = FixOptions { which: Some(FixLevel::Safe), only_shows: false };
-    let fixed = count_parses(|check| Check { mending: options, ..check });
+    let fixed = count_parses(|check| Check { fixes: options, ..check });
     let suppressed = count_parses(|check| Check { add_suppressions: Some("known".into()), ..check });
     // The first pass, verifying the edit, looking for further fixes, and the last pass.
     assert!(fixed.values().chain(suppressed.values()).all(|times| *times <= 4), "{fixed:?} {suppressed:?}");

@@ -83,11 +83,11 @@ fn run_all_operations(project: &Path, name: &str) {
         Check { scope, ..check }.run(&mut NoNotices).unwrap()
     };
     let fixes = FixOptions { which: Some(FixLevel::All), only_shows: true };
-    let before = run(Check { mending: fixes, ..Check::default() });
+    let before = run(Check { fixes: fixes, ..Check::default() });
     for format in Format::ALL {
         format.write(&before.report, TextStyle::default(), &mut io::sink()).unwrap();
     }
-    for fixed in &before.mended {
+    for fixed in &before.fixed {
         diff(&fixed.before, &fixed.after, TextStyle::default(), &mut io::sink()).unwrap();
     }
     let known = project.join("known.json");

@@ -157,7 +157,7 @@ impl TxnWindowJson {
             pipeline: solution.pipeline.clone(),
             title: answer.pipeline.clone(),
             driver: answer.driver,
-            clients: answer.clients.iter().map(|client| client.to_string()).collect(),
+            clients: answer.releases.iter().map(|client| client.to_string()).collect(),
             inputs: InputsJson {
                 commit_interval_ms: inputs.commit_interval,
                 commit_latency_ms: inputs.commit_latency,
@@ -205,7 +205,7 @@ impl TxnWindowJson {
                 smallest_broker_max_ms: extremes.broker_max,
                 largest_headroom: extremes.headroom.map(to_three_decimals),
             },
-            mends: answer.mends.iter().map(|remedy| remedy_json(remedy, answer)).collect(),
+            remedies: answer.remedies.iter().map(|remedy| remedy_json(remedy, answer)).collect(),
             judged: answer.judgement.as_ref().map(|assessment| assessment_json(assessment, answer)),
             demands: messages::constraints(answer)
                 .into_iter()

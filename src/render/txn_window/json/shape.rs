@@ -201,7 +201,8 @@ pub(super) struct TxnWindowJson {
     pub default_timeout_ms: Millis,
     pub solves: InputLimitsJson,
     /// Changes that would make the timeout fit, cheapest first.
-    pub mends: Vec<RemedyJson>,
+    #[serde(rename = "mends")]
+    pub remedies: Vec<RemedyJson>,
     pub judged: Option<AssessmentJson>,
     /// Constraints in addition to the window.
     pub demands: Vec<ConstraintJson>,

@@ -86,7 +86,7 @@ pub struct WindowConstraint {
 /// Returns the conditions that must be met in addition to the timeout fitting the window.
 #[must_use]
 pub fn constraints(answer: &Answer) -> Vec<WindowConstraint> {
-    let since = answer.driver.unwrap_or(Driver::Plain).first_transactional_release(answer.clients.family());
+    let since = answer.driver.unwrap_or(Driver::Plain).first_transactional_release(answer.releases.family());
     // The producer of these releases has transactions, but Connect does not use them.
     let (owner, missing) = if answer.driver == Some(Driver::Connect) {
         ("Connect with ", "exactly-once source connectors")
@@ -97,7 +97,7 @@ pub fn constraints(answer: &Answer) -> Vec<WindowConstraint> {
         holds: false,
         words: format!(
             "{owner}{} does not support {missing} (added in {since})",
-            answer.clients.format_with_library()
+            answer.releases.format_with_library()
         ),
     });
     too_old.into_iter().chain(answer.poll.as_ref().map(poll_constraint)).collect()

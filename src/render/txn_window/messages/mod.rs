@@ -204,7 +204,7 @@ pub fn describe_remedy(remedy: &Remedy, answer: &Answer) -> String {
 #[must_use]
 pub fn no_cheap_remedy_note(answer: &Answer) -> Option<&'static str> {
     let cheap =
-        answer.mends.iter().any(|remedy| matches!(remedy, Remedy::CommitInterval(_) | Remedy::Restart(_)));
+        answer.remedies.iter().any(|remedy| matches!(remedy, Remedy::CommitInterval(_) | Remedy::Restart(_)));
     (answer.window.verdict != Verdict::Fits && !cheap).then_some(match answer.interruption {
         Interruption::Restart => "shortening only the commit interval or only the restart is not enough",
         Interruption::Pause => "shortening only the commit interval or only the pause is not enough",
@@ -284,11 +284,12 @@ mod tests {
             "no valid timeout: the floor of 762 s is 292 s above the ceiling of 470 s"
         );
         assert_eq!(
-            describe_remedy(&none.mends[0], &none),
+            describe_remedy(&none.remedies[0], &none),
             "shorten the pause from 720 s to 193 s (--pause 193s)"
         );
         assert!(
-            describe_remedy(&none.mends[1], &none).contains("to 1524000, which requires a rolling restart")
+            describe_remedy(&none.remedies[1], &none)
+                .contains("to 1524000, which requires a rolling restart")
         );
     }
 }

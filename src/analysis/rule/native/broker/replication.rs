@@ -143,5 +143,5 @@ fn number_or_default(file: &RuleInput<'_>, key: &str, default: u64) -> Option<u6
 fn broker_releases(cx: &FileContext<'_>, test: impl Fn(Version) -> bool) -> VersionSet {
     let declared = cx.file.client.release().and_then(|declared| declared.releases.newest());
     let broker = declared.or(cx.options.facts.version);
-    cx.clients.iter().filter(|release| test(broker.unwrap_or(*release))).collect()
+    cx.releases.iter().filter(|release| test(broker.unwrap_or(*release))).collect()
 }

@@ -44,7 +44,7 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
         {
             cx.report_at(rule, entry).arg(Argument::Meant, intended);
         } else if let Some(client) = parts.receiver() {
-            cx.with_releases(cx.clients.intersection(MEASURED), |cx| {
+            cx.with_releases(cx.releases.intersection(MEASURED), |cx| {
                 check_prefixed_key(cx, entry, parts.name, &[client]);
             });
         } else if parts.client.is_none() && are_clusters_known {

@@ -48,7 +48,7 @@ const GROUP_KEYS: [KeyId; 8] = [
 pub(in crate::analysis::rule) fn check_record_settings(cx: &mut FileContext<'_>) {
     let Some(clusters) = known_clusters(cx.file) else { return };
     let flows = &cx.file.frameworks;
-    for version in cx.clients.iter().rev() {
+    for version in cx.releases.iter().rev() {
         let received: HashMap<usize, KeyId> =
             flows.iter().flat_map(|flow| flow.entries_for_clients(&RECORD_CLIENTS, version)).collect();
         let received_keys: HashSet<&str> = received.values().map(|key| key.name()).collect();

@@ -48,7 +48,7 @@ enum ClassFailure {
 /// Reports classes that Streams cannot use, if there is an obvious replacement.
 pub(in crate::analysis::rule) fn check_classes(cx: &mut FileContext<'_>) {
     for entry in cx.file.client.entries() {
-        let Some((intended, releases)) = diagnose_unusable_class(entry, cx.clients) else { continue };
+        let Some((intended, releases)) = diagnose_unusable_class(entry, cx.releases) else { continue };
         for version in releases.iter().rev() {
             report(cx, entry, effect_of(entry, version), &intended, VersionSet::one(version));
         }
@@ -57,8 +57,8 @@ pub(in crate::analysis::rule) fn check_classes(cx: &mut FileContext<'_>) {
 
 /// Reports a class that does not exist, unless [`check_classes`] already reports it.
 pub(in crate::analysis::rule) fn report_missing_class(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
-    if diagnose_unusable_class(entry, cx.clients).is_none() {
-        report(cx, entry, ClassFailure::RefusesToStart, "", cx.clients);
+    if diagnose_unusable_class(entry, cx.releases).is_none() {
+        report(cx, entry, ClassFailure::RefusesToStart, "", cx.releases);
     }
 }
 
