@@ -8,7 +8,10 @@ use sha2::{Digest, Sha256};
 
 use crate::{
     base::stage::Stage,
-    input::client::{Client, DeclaredInstance, Host},
+    input::{
+        client::{Client, DeclaredInstance},
+        document::Host,
+    },
     kafka::is_public_setting,
 };
 
@@ -278,13 +281,13 @@ impl NamesInUse<'_> {
 /// Returns the name of the function that creates a client, if the client is defined in source code.
 pub(in crate::analysis) fn creating_function(part: &Client) -> Option<&str> {
     let client = part.layered()?;
-    if Host::of(part) == Some(Host::Code) { client.name.as_deref() } else { None }
+    if part.host() == Some(Host::Code) { client.name.as_deref() } else { None }
 }
 
 /// Returns the name that settings give a client. It is the same in every container that runs the client.
 pub(in crate::analysis) fn name_in_settings(part: &Client) -> Option<&str> {
     let client = part.layered()?;
-    if Host::of(part) == Some(Host::Code) { None } else { client.name_in_every_container() }
+    if part.host() == Some(Host::Code) { None } else { client.name_in_every_container() }
 }
 
 /// Returns two bytes of a setting's SHA-256 digest in hex: enough to detect most changes to a secret, but too

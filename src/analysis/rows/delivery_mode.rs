@@ -3,7 +3,10 @@
 use crate::{
     analysis::rule::PROCESSING_GUARANTEE,
     base::source::FileSpan,
-    input::client::{ClientEntry, Host, LayeredClient},
+    input::{
+        client::{ClientEntry, LayeredClient},
+        document::Host,
+    },
     kafka::Role,
     model::resolve::ResolvedClient,
 };
@@ -26,7 +29,7 @@ impl DeliveryMode {
         if client.effective.role != Role::Producer && client.inner.is_none() {
             return Self::Unknown;
         }
-        if Host::of(client.configured) == Some(Host::Flink) {
+        if client.configured.host() == Some(Host::Flink) {
             return client.configured.layered().map_or(Self::Unknown, Self::of_sink);
         }
         if client.inner.is_none() {

@@ -22,8 +22,8 @@ use crate::{
         version::{VersionSet, releases},
     },
     input::{
-        client::{ClientEntry, Correction, Host},
-        document::NewEntry,
+        client::{ClientEntry, Correction},
+        document::{Host, NewEntry},
     },
     kafka::{DeliveryGuarantee::ReadCommitted, Role, key},
     model::resolve::{ClientConfig, ResolvedClient},
@@ -156,7 +156,7 @@ fn find_remedy(
 fn replace_spring_default(file: FileId, client: &ResolvedClient<'_>) -> Option<Edit> {
     let configured = client.configured;
     let is_in_container = configured.layered()?.deployment.workload.is_some();
-    if Host::of(configured) != Some(Host::Spring) || is_in_container {
+    if configured.host() != Some(Host::Spring) || is_in_container {
         return None;
     }
     if !client.effective.is_set_by_framework(key::ISOLATION_LEVEL) {

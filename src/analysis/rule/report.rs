@@ -14,7 +14,7 @@ use super::{
 use crate::{
     analysis::finding::{Clause, InnerClient, Outcome, Related, Severity},
     base::{source::FileSpan, text::join_and, version::VersionSet},
-    input::{client::Host, document::Because},
+    input::document::{Because, Host},
     kafka::{KeyId, Role, Value},
     model::{effective::SetBy, framework::FrameworkClient},
 };
@@ -119,7 +119,7 @@ fn key_name_in_file(key: KeyRef, first: Option<KeyRef>, cx: &ClientContext<'_>) 
 /// Describes which of `keys` are set by a framework or worker, for example
 /// `Connect itself sets enable.idempotence=false`.
 fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Option<String> {
-    let framework = match (cx.own.file.role, Host::of(cx.own.file.client)) {
+    let framework = match (cx.own.file.role, cx.own.file.client.host()) {
         (Role::Streams, _) => "Streams",
         (Role::MirrorMaker, _) => "MirrorMaker 2",
         (_, Some(Host::Spring)) => "Spring",

@@ -12,7 +12,7 @@ use crate::{
         rule::{Rule, step_to_commit},
     },
     base::{sort::sorted_unique, text::to_sentence},
-    input::client::{Host, RiskyChange},
+    input::{client::RiskyChange, document::Host},
     kafka::{Role, Value, key},
     model::resolve::ResolvedClient,
 };
@@ -42,7 +42,7 @@ impl Audience {
     pub(crate) fn traits_of(client: &ResolvedClient<'_>) -> ClientTraits {
         let configured = client.configured;
         let mut traits = BTreeSet::from([client.effective.version.family().name()]);
-        traits.extend(match Host::of(configured) {
+        traits.extend(match configured.host() {
             Some(Host::Spring) => Some("spring"),
             Some(Host::Quarkus) => Some("quarkus"),
             Some(Host::Micronaut) => Some("micronaut"),

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use crate::{
     analysis::{report::Secrets, rows::ListedClient},
     base::version::Family,
-    input::client::{ClientEntry, Host},
+    input::{client::ClientEntry, document::Host},
     kafka::{
         DeliveryGuarantee, HIDDEN, KeyId, Role, Value,
         family::keys::{kafka_go, sarama},
@@ -278,10 +278,7 @@ impl Assessment<'_, '_> {
     }
 
     fn is_flink(&self) -> bool {
-        self.client
-            .configured
-            .layered()
-            .is_some_and(|client| client.metadata.holder == Some(Host::Flink.name()))
+        self.client.configured.layered().is_some_and(|client| client.metadata.host == Some(Host::Flink))
     }
 
     /// Adds the status of a guarantee. `risk` is the consequence of lacking it.

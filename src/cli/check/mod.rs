@@ -40,7 +40,7 @@ use crate::{
             scope::Overrides,
         },
     },
-    input::{assembly::unchanged, client::Host},
+    input::{assembly::unchanged, document::Host},
     render::check::Format,
     workspace::{git::Git, rendering::Renderer},
 };
@@ -197,7 +197,7 @@ fn overrides(args: &CheckArgs) -> Overrides {
 
 /// Keeps `--fix` from printing a log that it read from standard input.
 fn withhold_piped_log(run: &mut Run, terminal: &mut Terminal) {
-    if run.piped.as_ref().is_some_and(|piped| Host::of_file(piped) == Some(Host::Log)) {
+    if run.piped.as_ref().is_some_and(|piped| piped.host() == Some(Host::Log)) {
         run.piped = None;
         terminal.note("standard input is a log, so it is neither fixed nor printed");
     }

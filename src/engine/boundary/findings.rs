@@ -12,7 +12,10 @@ use crate::{
         load::inventory::Inventory,
         rules::{assumptions::Assumptions, context::Context},
     },
-    input::client::{ClientEntry, EvidenceLevel, Host},
+    input::{
+        client::{ClientEntry, EvidenceLevel},
+        document::Host,
+    },
     kafka::{DeliveryGuarantee::ReadCommitted, key},
 };
 
@@ -79,7 +82,7 @@ impl<'a> ReaderFindings<'a> {
         let client = writer.id.client(&self.inventory.files);
         if writer.is_by_window {
             "a producer with a saved transaction window"
-        } else if writer.row.inner.is_some() || Host::of(client) == Some(Host::Flink) {
+        } else if writer.row.inner.is_some() || client.host() == Some(Host::Flink) {
             "an application that writes in transactions"
         } else {
             "a producer with a transactional.id"

@@ -12,8 +12,7 @@ use crate::{
 /// Returns the file with an open layer on each client that includes a file without being declared to load it.
 pub(super) fn open_includes(file: &ParsedFile, files: &Files) -> Option<ParsedFile> {
     let is_plain = |part: &Client| {
-        !part.is_part()
-            || part.layered().is_some_and(|client| !client.has_code() && part.source_kind().is_none())
+        !part.is_part() || part.layered().is_some_and(|client| !client.has_code() && part.host().is_none())
     };
     let parts = file.clients();
     if file.syntax() != Syntax::Properties || !parts.iter().all(is_plain) {

@@ -5,8 +5,8 @@ use std::{cell::LazyCell, collections::HashSet, sync::Arc};
 use super::loaded::LoadedFile;
 use crate::{
     input::{
-        client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},
-        document::Syntax,
+        client::{Client, ClientEntry, LayeredClient, ParsedFile},
+        document::{Host, Syntax},
     },
     kafka::{KeyId, prefix::PrefixKind},
     model::classify::PrefixedKeys,
@@ -57,7 +57,10 @@ fn may_hide_clients(file: &LoadedFile) -> bool {
         && file.is_checked()
         && file.classification.kind.is_client()
         && file.classification.kind.role().is_some()
-        && file.parts().iter().all(|part| matches!(Host::of(part), None | Some(Host::Application)))
+        && file
+            .parts()
+            .iter()
+            .all(|part| part.host().is_none_or(|host| host == Host::Application || host.is_file_format()))
 }
 
 /// Returns the file and number of each line from which an assembled client gets one of Kafka's keys.

@@ -4,8 +4,8 @@ use super::loaded::{LoadedFile, layered_clients};
 use crate::{
     analysis::finding::ClientId,
     input::{
-        assembly::Files, client::LayeredClient, layout::MAIN_RESOURCES, ownership::service_of,
-        search::guarantee_key,
+        assembly::Files, client::LayeredClient, document::Host, layout::MAIN_RESOURCES,
+        ownership::service_of, search::guarantee_key,
     },
 };
 
@@ -33,7 +33,7 @@ pub(crate) fn find_real_clients(
         // A section without a delivery setting adds nothing to the answers of the code that reads it.
         let is_section = stand_in.code.call.is_none()
             && !stand_in.application.lacks_own_files
-            && (stand_in.inference.is_some() || part.client.source_kind() == Some("hocon"))
+            && (stand_in.inference.is_some() || part.client.host() == Some(Host::Hocon))
             && stand_in
                 .settings()
                 .all(|setting| setting.location().is_none() || guarantee_key(&setting.key).is_none());

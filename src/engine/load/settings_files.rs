@@ -20,6 +20,7 @@ use crate::{
         assembly::Files,
         client::{Client, ClientLibrary, Inference, LayeredClient},
         code::{FileReferences, is_delivery_key, main_code_contains},
+        document::Host,
         layout::{MAIN_RESOURCES, build_root, module_of},
     },
     kafka::{KeyId, Role},
@@ -115,8 +116,8 @@ impl<'a> ClientsInCode<'a> {
         }
 
         let settings = SettingsRow { row, part, path: &path, module: module_or_directory(&path, files) };
-        match (part.source_kind(), part.layered()) {
-            (Some("hocon"), Some(block)) => block.inference.is_some() && self.may_read_block(&settings),
+        match (part.host(), part.layered()) {
+            (Some(Host::Hocon), Some(block)) => block.inference.is_some() && self.may_read_block(&settings),
             (None, None) => self.account_for_file(&settings),
             (kind, Some(client)) => {
                 let is_plain = kind.is_none() && client.is_plain();

@@ -9,7 +9,7 @@ use crate::{
     },
     base::sort::sorted_unique,
     engine::load::loaded::LoadedFile,
-    input::client::Host,
+    input::document::Host,
 };
 
 impl Finding {
@@ -42,7 +42,7 @@ impl Finding {
         let readers = corrected_files.into_iter().flat_map(|index| readers_of_file(index, files, dependents));
         // Each channel and each Flink source has its own way to commit, and its own line to correct.
         let others =
-            readers.filter(|client| !matches!(Host::of(client.part), Some(Host::Quarkus | Host::Flink)));
+            readers.filter(|client| !matches!(client.part.host(), Some(Host::Quarkus | Host::Flink)));
 
         ConcernedClients { own: with_finding, others: others.collect() }
     }

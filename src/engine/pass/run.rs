@@ -365,9 +365,9 @@ impl Pass {
         let is_owner = std::ptr::eq(file, owner);
         let release = owner.task.applied.releases_for_file(&owner.parsed);
         // A file that only contributes settings takes its owner's kind of source, such as `compose`.
-        let parsed = match (file.parsed.source_kind(None), owner.parsed.source_kind(None)) {
-            (None, holder @ Some(_)) if !file.has_clients() => {
-                let metadata = ClientMetadata { holder, ..ClientMetadata::default() };
+        let parsed = match (file.parsed.host(), owner.parsed.host()) {
+            (None, host @ Some(_)) if !file.has_clients() => {
+                let metadata = ClientMetadata { host, ..ClientMetadata::default() };
                 Arc::new(file.parsed.with_metadata(metadata))
             }
             _ => Arc::clone(&file.parsed),

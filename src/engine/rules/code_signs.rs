@@ -4,7 +4,8 @@ use crate::{
     base::source::Source,
     input::{
         assembly::Files,
-        client::{Client, Host},
+        client::Client,
+        document::Host,
         layout::{is_source_code, module_of},
         ownership::search_module,
         search::has_outside_comments,
@@ -13,7 +14,7 @@ use crate::{
 
 /// Whether code is seen to send in transactions with a producer, whose id may come from its deployment.
 pub(crate) fn sends_in_transactions(producer: &Client, files: &Files) -> bool {
-    if Host::of(producer) == Some(Host::Spring) {
+    if producer.host() == Some(Host::Spring) {
         let words = ["executeInTransaction", "KafkaTransactionManager"];
         return words.into_iter().any(|word| module_has_code(producer, word, word, files));
     }
@@ -44,7 +45,7 @@ pub(crate) fn starts_by_itself(client: &Client, files: &Files) -> bool {
         return true;
     }
     // Quarkus generates the main class of an application.
-    if Host::of(client) == Some(Host::Quarkus) {
+    if client.host() == Some(Host::Quarkus) {
         return true;
     }
 

@@ -33,7 +33,10 @@ use crate::{
         },
         request::{lookup::Lookup, task::Task},
     },
-    input::client::{Client, Host, LayeredClient},
+    input::{
+        client::{Client, LayeredClient},
+        document::Host,
+    },
     kafka::Role,
 };
 
@@ -422,7 +425,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
         let is_same = |index: &&usize| {
             let earlier = &merged[**index];
             // A Flink job and a worker have inputs that are not settings of the client.
-            Host::of(configured) != Some(Host::Flink)
+            configured.host() != Some(Host::Flink)
                 && client.worker.is_none()
                 && (&earlier.brokers, earlier.listed.releases, earlier.listed.evidence)
                     == (&client.brokers, listed.releases, listed.evidence)

@@ -19,7 +19,10 @@ use crate::{
         },
         rules::context::Context,
     },
-    input::client::{Client, Host, ParsedFile},
+    input::{
+        client::{Client, ParsedFile},
+        document::Host,
+    },
     kafka::key,
     model::{
         classify::Classification,
@@ -195,7 +198,7 @@ fn remove_shared_clients(clients: &mut Vec<ClientRef<'_>>, others: &[ClientRef<'
 }
 
 fn is_from_log(client: &ClientRef<'_>) -> bool {
-    Host::of(client.configured) == Some(Host::Log)
+    client.configured.host() == Some(Host::Log)
 }
 
 impl Sides {

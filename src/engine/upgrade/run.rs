@@ -33,7 +33,10 @@ use crate::{
         request::{brokers::Brokers, files::InputSource, scope::Scope, task::Task},
         rules::context::{ClientFindings, Context},
     },
-    input::client::{Client, Host, ParsedFile},
+    input::{
+        client::{Client, ParsedFile},
+        document::Host,
+    },
     model::{
         classify::Classification,
         effective::{Effective, Refusal},
@@ -348,7 +351,7 @@ impl LoadedUpgrade {
 
         // Connectors and clients in code are each pinned separately.
         let is_in_code =
-            client_ref.configured.layered().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
+            client_ref.configured.layered().is_some_and(|client| client.metadata.host == Some(Host::Code));
         let is_pinned_separately = is_in_code || client_ref.subject.role == crate::kafka::Role::Connector;
         let is_affected = |other: &ClientRef<'_>| {
             !is_pinned_separately || std::ptr::eq(other.configured, client_ref.configured)

@@ -16,7 +16,8 @@ use crate::{
         rules::deployed::Configuration,
     },
     input::{
-        client::{Client, ClientEntry, Host, LayeredClient, ParsedFile},
+        client::{Client, ClientEntry, LayeredClient, ParsedFile},
+        document::Host,
         reader::is_source_code,
     },
     kafka::{KeyId, Role, Value, key},
@@ -189,7 +190,7 @@ impl Participant {
     }
 
     pub(crate) fn is_flink(&self) -> bool {
-        Host::of_file(&self.as_file()) == Some(Host::Flink)
+        self.as_file().host() == Some(Host::Flink)
     }
 
     /// Whether configuration that could not be read may override `key`.

@@ -27,7 +27,10 @@ use crate::{
         },
     },
     base::{text::join_and, version::Version},
-    input::client::{EvidenceLevel, Host, Override},
+    input::{
+        client::{EvidenceLevel, Override},
+        document::Host,
+    },
     kafka::{KeyId, Role},
 };
 
@@ -242,7 +245,7 @@ impl Query {
     /// adds the transactional id.
     pub(crate) fn may_have_transactions(&self) -> bool {
         let Some(owner) = self.owner() else { return false };
-        Host::of(&owner.configured).is_none()
+        owner.configured.host().is_none_or(Host::is_file_format)
             || TransactionUse::of_settings(owner, Some(self.request.client)).is_possible()
     }
 

@@ -11,7 +11,7 @@ use crate::{
         sources::Origin,
     },
     base::{text::intern, version::Version},
-    input::client::{ClientEntry, Host},
+    input::{client::ClientEntry, document::Host},
     kafka::{KeyId, Role, Type, Value, equals_ignoring_case},
     model::effective::{Certainty, is_placeholder},
 };
@@ -89,7 +89,7 @@ fn add_producer_inputs(
     producer: &Participant,
     chosen_driver: Option<Driver>,
 ) {
-    if Host::of(&producer.configured) == Some(Host::Spring) {
+    if producer.configured.host() == Some(Host::Spring) {
         request.driver.get_or_insert(Driver::Spring);
         // The service may only send.
         if chosen_driver.is_none() {

@@ -15,7 +15,7 @@ use crate::{
     },
     input::document::{
         ClientIdentity, ClientKind, ClientMetadata, Container, DeclaredReleases, Document, FrameworkSetting,
-        Gap, RequestedReleases, Syntax,
+        Gap, Host, RequestedReleases, Syntax,
     },
     kafka::key,
 };
@@ -187,7 +187,11 @@ impl Client {
     /// Returns the kind of source that configures the client, such as `compose`.
     #[must_use]
     pub fn source_kind(&self) -> Option<&'static str> {
-        self.metadata()?.holder
+        self.host().map(Host::name)
+    }
+
+    pub(crate) fn host(&self) -> Option<Host> {
+        self.metadata()?.host
     }
 
     /// Returns the file offset of the application that creates this client.

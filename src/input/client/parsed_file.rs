@@ -11,7 +11,7 @@ use crate::{
         sort::sorted_unique,
         source::{FileSpan, Source},
     },
-    input::document::{ClientMetadata, Document, Gap, Syntax},
+    input::document::{ClientMetadata, Document, Gap, Host, Syntax},
 };
 
 impl From<Client> for ParsedFile {
@@ -87,11 +87,12 @@ impl ParsedFile {
     /// all clients in the file share.
     #[must_use]
     pub fn source_kind(&self, at: Option<&FileSpan>) -> Option<&'static str> {
-        if let Some(part) = at.and_then(|at| self.part_at(at)) {
-            return part.source_kind();
-        }
+        at.and_then(|at| self.part_at(at)).map_or_else(|| self.host(), Client::host).map(Host::name)
+    }
 
-        let mut kinds = self.clients().iter().map(Client::source_kind);
+    /// Returns the host of the file's clients, if they all have the same one.
+    pub(crate) fn host(&self) -> Option<Host> {
+        let mut kinds = self.clients().iter().map(Client::host);
         let first = kinds.next()??;
         kinds.all(|other| other == Some(first)).then_some(first)
     }

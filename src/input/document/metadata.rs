@@ -2,7 +2,7 @@
 
 use std::{borrow::Cow, fmt};
 
-use super::because::Because;
+use super::{because::Because, host::Host};
 use crate::{
     base::source::Span,
     base::version::{Family, VersionSet},
@@ -17,9 +17,8 @@ use crate::{
 pub struct ClientMetadata {
     /// The name of the embedded file, such as `consumer.properties`. Empty if there is no meaningful name.
     pub name: String,
-    /// The kind of source, such as `compose`, `configmap` or `strimzi`. `None` if the file exists only for
-    /// these settings.
-    pub holder: Option<&'static str>,
+    /// `None` if the file exists only for these settings.
+    pub(crate) host: Option<Host>,
     /// The kind of client, if it is known regardless of the settings.
     pub reader: Option<ClientKind>,
     /// The Kafka releases that the file declares for the client.

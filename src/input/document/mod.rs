@@ -24,6 +24,7 @@ mod embedded_json;
 mod find;
 mod gap;
 mod gap_kind;
+mod host;
 mod identity;
 mod joined_lines;
 mod key_index;
@@ -43,6 +44,7 @@ pub use self::embedded::{EmbeddedDocument, embed};
 pub(crate) use self::embedded_json::starts_like_json;
 pub(crate) use self::gap::{Gap, Limit};
 pub use self::gap_kind::GapKind;
+pub(crate) use self::host::Host;
 pub(crate) use self::identity::NamedEnvironment;
 pub(crate) use self::identity::{
     ClientIdentity, ContainerId, EndpointKind, ServiceName, describe_environments,

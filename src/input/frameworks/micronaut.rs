@@ -8,8 +8,8 @@ use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 use crate::{
     base::{rule_id, sort::group_by_key, source::Source},
     input::{
-        client::{Caveat, Host, LayerSetting, LayerValue, Problem},
-        document::{ClientKind, FrameworkDefault},
+        client::{Caveat, LayerSetting, LayerValue, Problem},
+        document::{ClientKind, FrameworkDefault, Host},
         frameworks::config_source::{
             AppFramework, BoundClients, ClientDraft, ConfigDialect, ConfigFile, Environment, LaunchContext,
             Level, PROFILE_SETS, Property, PropertyDefinition, PropertySource, Versions, framework_defaults,

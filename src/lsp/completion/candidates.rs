@@ -4,7 +4,7 @@ use super::cursor::Cursor;
 use crate::{
     base::version::Version,
     input::{
-        document::Syntax,
+        document::{Host, Syntax},
         frameworks::{
             application,
             config_source::relaxed_name,
@@ -41,12 +41,12 @@ pub(super) fn find(
     file_name: &str,
 ) -> Option<Vec<KeyCandidate>> {
     let mut clients = DocumentClients::load_without_code(document, &cursor.text_with_keys(&[]))?;
-    let source_kinds: Vec<_> = clients.configs().map(|(config, _)| config.client.source_kind()).collect();
+    let hosts: Vec<_> = clients.configs().map(|(config, _)| config.client.host()).collect();
     let typed = format!("{}{}", cursor.parents, cursor.key);
     let is_application = application::has_application_file_name(file_name);
 
     let may_be_spring =
-        source_kinds.contains(&Some("spring")) || (source_kinds.is_empty() && "spring.".starts_with(&typed));
+        hosts.contains(&Some(Host::Spring)) || (hosts.is_empty() && "spring.".starts_with(&typed));
     let mut candidates = Vec::new();
     if typed.starts_with("spring.k") || (is_application && may_be_spring) {
         candidates.extend(
@@ -56,7 +56,7 @@ pub(super) fn find(
     }
 
     // A new file configures no client until it has a key, but its name may indicate its purpose.
-    if source_kinds.is_empty()
+    if hosts.is_empty()
         && !is_application
         && !cursor.is_in_map
         && !cursor.is_embedded
@@ -167,7 +167,7 @@ fn make_candidate(
     info: KeyInfo,
 ) -> Option<KeyCandidate> {
     // SmallRye quotes a YAML key that contains dots, so the client does not recognise it.
-    let must_nest = cursor.is_in_map && config.client.source_kind() == Some("quarkus");
+    let must_nest = cursor.is_in_map && config.client.host() == Some(Host::Quarkus);
     let flat_length = if must_nest { 0 } else { key.len() };
     (!must_nest || cursor.prefix().is_empty()).then_some(KeyCandidate {
         name,

@@ -14,7 +14,7 @@ use crate::{
     base::spelling::distance_within,
     input::{
         client::{Client, ClientEntry},
-        document::{ClientKind, Syntax, SyntaxKind},
+        document::{ClientKind, Host, Syntax, SyntaxKind},
     },
     kafka::{ClientType, DeliveryUse, KeyId, Role},
 };
@@ -131,9 +131,9 @@ fn infer_from_client_kind(client: &Client, tally: &Tally<'_>, reader: ClientKind
         return (kind, format_reason(tally, &[KeyMark::Connector], "is a connector setting"));
     }
     let line = client.entries().next().map_or(1, |entry| entry.line);
-    let because = match client.source_kind() {
-        Some("quarkus") => format!("the settings from line {line} configure {component} in Quarkus"),
-        Some("spring") => format!("the settings from line {line} configure {component} in Spring"),
+    let because = match client.host() {
+        Some(Host::Quarkus) => format!("the settings from line {line} configure {component} in Quarkus"),
+        Some(Host::Spring) => format!("the settings from line {line} configure {component} in Spring"),
         _ => format!("the settings from line {line} configure {component}"),
     };
     (kind, because)

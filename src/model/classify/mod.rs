@@ -211,9 +211,9 @@ fn classify_assembled_client(client: &Client) -> Option<Classification> {
     }
 
     let role = layered.role?;
-    let because = match (layered.site, client.source_kind()) {
+    let because = match (layered.site, client.host()) {
         (Some(site), _) => format!("line {} creates the {role}", layered.file.line_at(site.start)),
-        (None, Some(source_kind)) => format!("the {source_kind} configuration defines the {role}"),
+        (None, Some(host)) => format!("the {} configuration defines the {role}", host.name()),
         (None, None) => format!("the file defines the {role}"),
     };
 

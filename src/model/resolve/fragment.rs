@@ -4,8 +4,8 @@ use super::{certainty::certain_guarantees, template::is_templated};
 use crate::{
     base::version::VersionSet,
     input::{
-        client::{Caveat, CaveatEffect, Client, Host, Inference},
-        document::ClientKind,
+        client::{Caveat, CaveatEffect, Client, Inference},
+        document::{ClientKind, Host},
     },
     kafka::{DeliveryGuarantee, KeyId},
     model::{classify::Classification, effective::Effective},
@@ -17,7 +17,7 @@ pub(crate) fn is_complete(client: &Client, declared: bool) -> bool {
     let is_completed_elsewhere = || {
         let is_worker = matches!(client.client_kind(), Some(ClientKind::Worker | ClientKind::LikelyWorker));
         is_templated(client)
-            || Host::of(client) == Some(Host::Strimzi)
+            || client.host() == Some(Host::Strimzi)
             || (is_worker && client.has_external_settings())
     };
     (declared && !is_completed_elsewhere()) || client.layered().is_some_and(|layered| layered.is_complete)
@@ -98,7 +98,7 @@ impl Fragment {
                 Self::Section => format!("{key} is not set in this section, and the application may add it"),
             };
 
-            let is_prefixed = Host::of(client) == Some(Host::Application)
+            let is_prefixed = client.host() == Some(Host::Application)
                 || client.layered().is_none_or(|layered| {
                     layered.has_whole_files || layered.inference == Some(Inference::CustomPrefix)
                 });

@@ -325,10 +325,7 @@ fn list_assumed_blocks(order: &AssumedOrder) -> impl Iterator<Item = String> {
 
 /// Returns the plain configuration files whose role is unknown. Rules about defaults skip them.
 fn files_without_role(report: &Report) -> impl Iterator<Item = &ReportedFile> + Clone {
-    report
-        .files
-        .iter()
-        .filter(|file| file.role == Kind::Client.name() && file.parsed.source_kind(None).is_none())
+    report.files.iter().filter(|file| file.role == Kind::Client.name() && file.parsed.host().is_none())
 }
 
 /// Returns a note about the files without a role. The caller prepends "the".

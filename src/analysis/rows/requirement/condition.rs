@@ -5,7 +5,7 @@ use std::fmt;
 use crate::{
     analysis::rule::required_value::{PROCESSING_GUARANTEE, ValueConstraint},
     base::version::{Family, Version, VersionSet},
-    input::client::{Correction, Host},
+    input::{client::Correction, document::Host},
     kafka::{DeliveryGuarantee, KeyId, Role, SerializerKey, Value, family::property, key},
     model::{
         effective::{Effective, StartupVerdict},
@@ -134,7 +134,7 @@ impl RequiredCondition<'_> {
             }
             // A sink runs its transactions itself.
             Self::Guarantee(DeliveryGuarantee::Transactional)
-                if Host::of(client.configured) == Some(Host::Flink) =>
+                if client.configured.host() == Some(Host::Flink) =>
             {
                 None
             }

@@ -3,7 +3,7 @@
 use crate::{
     analysis::{rows::required_edit, rule::required_value::PROCESSING_GUARANTEE},
     base::version::release,
-    input::client::Host,
+    input::document::Host,
     kafka::{Role, key},
     model::resolve::{ClientConfig, ResolvedClient},
 };
@@ -18,7 +18,7 @@ pub(super) fn transactional_setting(
 ) -> Option<String> {
     let configured = client.configured;
     let version = client.effective.version;
-    if Host::of(configured) == Some(Host::Flink) {
+    if configured.host() == Some(Host::Flink) {
         return Some(FLINK_SINK.into());
     }
     if config.role == Role::Streams {
@@ -35,7 +35,7 @@ pub(super) fn transactional_setting(
     let name = key::TRANSACTIONAL_ID.counterpart(version.family())?.name();
     // Quarkus replaces its connector's default for `acks` once a channel has an id.
     let follows_id =
-        Host::of(configured) == Some(Host::Quarkus) && client.effective.is_set_by_framework(key::ACKS);
+        configured.host() == Some(Host::Quarkus) && client.effective.is_set_by_framework(key::ACKS);
     if !follows_id && !becomes_transactional(config, client, name, "id") {
         return None;
     }
@@ -43,7 +43,7 @@ pub(super) fn transactional_setting(
         Some(own) if own.application.is_binding => {
             "spring.cloud.stream.kafka.binder.transaction.transaction-id-prefix".into()
         }
-        Some(own) if own.code.call.is_none() && Host::of(configured) == Some(Host::Spring) => {
+        Some(own) if own.code.call.is_none() && configured.host() == Some(Host::Spring) => {
             "spring.kafka.producer.transaction-id-prefix".into()
         }
         _ => configured.name_of(&format!("{}{name}", config.prefix(None, &[version]))),

@@ -10,8 +10,8 @@ use crate::{
     },
     base::version::VersionSet,
     input::{
-        client::{Client, ClientEntry, Correction, Host},
-        document::Syntax,
+        client::{Client, ClientEntry, Correction},
+        document::{Host, Syntax},
         frameworks::spring,
     },
     kafka::{ClientType, KeyId, Role, key, prefix::PrefixKind},
@@ -20,7 +20,7 @@ use crate::{
 /// Checks one client of a Spring application.
 pub(super) fn check_properties(cx: &mut FileContext<'_>) {
     let client = cx.file.client;
-    if Host::of(client) != Some(Host::Spring) {
+    if client.host() != Some(Host::Spring) {
         return;
     }
     check_binding_brokers(cx);

@@ -14,7 +14,10 @@ use crate::{
         },
     },
     base::version::{Family, Version, release},
-    input::client::{Client, ClientEntry, Host, LateCommit},
+    input::{
+        client::{Client, ClientEntry, LateCommit},
+        document::Host,
+    },
     kafka::{Role, Value, family::property, java_trim, key},
 };
 
@@ -79,7 +82,7 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
         || entry.literal().is_none()
         || entry.raw_value().contains(['$', '{']);
     // Before 3.0, spring-kafka's listener containers append the input partition and need a common prefix.
-    let is_per_partition = Host::of(client) == Some(Host::Spring)
+    let is_per_partition = client.host() == Some(Host::Spring)
         && cx.own.effective.version < release!("3.3.0")
         && !client.layered()?.code.serves_no_listener;
     (!may_vary && !is_per_partition && !entry.trimmed_marked_value().is_empty()).then(|| {

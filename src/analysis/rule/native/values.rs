@@ -19,7 +19,7 @@ use crate::{
         text::join_and,
         version::{Version, release},
     },
-    input::client::{Client, Host},
+    input::{client::Client, document::Host},
     kafka::{ClientType, KeyId, Role, Type, Validator, event_hubs, java_trim, key},
     model::effective::is_placeholder_of,
 };
@@ -204,7 +204,7 @@ pub(super) fn check_random_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     };
     // From 2.6, Spring for Apache Kafka fences through the consumer group by default.
     let is_prefix =
-        Host::of(cx.own.file.client) == Some(Host::Spring) && cx.own.effective.version >= release!("2.6.0");
+        cx.own.file.client.host() == Some(Host::Spring) && cx.own.effective.version >= release!("2.6.0");
     ClientProblem::new([key::TRANSACTIONAL_ID])
         .grade_if(is_prefix, Severity::Info, Outcome::WeakerGuarantee)
         .variant(if is_prefix { Variant::Prefix } else { Variant::Default })

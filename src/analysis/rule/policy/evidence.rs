@@ -7,7 +7,10 @@ use crate::{
         rule::{Rule, definition::PolicyFlag, input::RuleInput, native::intended_key},
     },
     base::{rule_id, text::join_and},
-    input::client::{ClientEntry, ClientLibrary, EvidenceLevel, Inference, UnreadSource},
+    input::{
+        client::{ClientEntry, ClientLibrary, EvidenceLevel, Inference, UnreadSource},
+        document::Host,
+    },
     kafka::{DeliveryUse, KeyId, Role},
 };
 
@@ -156,7 +159,7 @@ fn is_mixed_yaml(input: &RuleInput<'_>) -> bool {
     let entries = input.client.entries();
     let is_foreign =
         |entry: &ClientEntry<'_>| input.keys[entry.index].is_none() && !input.is_relevant_key(entry.key);
-    input.client.source_kind() == Some("yaml")
+    input.client.host() == Some(Host::Yaml)
         && input.role != Role::Connector
         && !input.client.has_parse_error()
         && 2 * entries.clone().filter(is_foreign).count() >= entries.len()

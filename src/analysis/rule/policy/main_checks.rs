@@ -18,7 +18,8 @@ use crate::{
     },
     base::rule_id,
     input::{
-        client::{EvidenceLevel, Host, Inference, UnreadSource},
+        client::{EvidenceLevel, Inference, UnreadSource},
+        document::Host,
         frameworks::config_source::is_application_file,
         search::Weakening,
     },
@@ -122,7 +123,7 @@ fn overlay_cures_a_value(input: &RuleInput<'_>, finding: &Finding) -> bool {
 /// auto-commit unless the map sets it.
 fn framework_commits_for_the_map(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.rule == rule_id::READ_COMMITTED_WITH_AUTO_COMMIT
-        && Host::of(input.client) == Some(Host::Application)
+        && input.client.host() == Some(Host::Application)
         && is_application_file(input.client.source().file_name())
         && !input.sets_key(key::ENABLE_AUTO_COMMIT)
 }
@@ -141,7 +142,7 @@ fn is_not_created(input: &RuleInput<'_>, finding: &Finding) -> bool {
 /// assumes is absent. A source outside the repository counts only if its copy in the project has that key.
 fn project_may_set_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
     // For source code, the evaluator's answer is final: a file that it loads by an unknown path has the missing keys.
-    if Host::of(input.client) == Some(Host::Code) {
+    if input.client.host() == Some(Host::Code) {
         return reasons::unread_config_may_set_absent_key(input, finding);
     }
 

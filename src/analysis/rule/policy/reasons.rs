@@ -19,10 +19,8 @@ use crate::{
     },
     base::{rule_id, spelling, stage::Stage},
     input::{
-        client::{
-            BranchVariation, Client, ClientEntry, ExactlyOnceSink, Explicit, Host, Inference, OtherReader,
-        },
-        document::ClientKind,
+        client::{BranchVariation, Client, ClientEntry, ExactlyOnceSink, Explicit, Inference, OtherReader},
+        document::{ClientKind, Host},
         frameworks::config_source::is_application_file,
         layout::{is_form, is_source_code},
         search::mentions,
@@ -148,7 +146,7 @@ fn is_open_application_section(client: &Client) -> bool {
     // In Spring's files, such a map usually goes to a listener container, which turns auto-commit off.
     let is_plain_map =
         || is_map_with_kafka_names(client) && !is_application_file(client.source().file_name());
-    Host::of(client) == Some(Host::Application) && client.has_external_settings() && !is_plain_map()
+    client.host() == Some(Host::Application) && client.has_external_settings() && !is_plain_map()
 }
 
 fn is_respelled(entry: ClientEntry<'_>) -> bool {
@@ -159,7 +157,7 @@ fn is_respelled(entry: ClientEntry<'_>) -> bool {
 fn is_map_with_kafka_names(client: &Client) -> bool {
     let is_nested_map =
         client.layered().is_some_and(|layered| layered.inference == Some(Inference::CustomMap));
-    let is_flat_map = client.source_kind() == Some("yaml") && client.client_kind().is_none();
+    let is_flat_map = client.host() == Some(Host::Yaml) && client.client_kind().is_none();
     (is_nested_map || is_flat_map) && !client.entries().any(is_respelled)
 }
 
@@ -177,7 +175,7 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
             && accepted.iter().all(|choice| spelling::distance(choice, &word) > 1 + choice.len() / 8)
     };
     finding.rule == rule_id::VALUE_NOT_ACCEPTED
-        && Host::of(input.client) != Some(Host::Code)
+        && input.client.host() != Some(Host::Code)
         && matches!(
             inference_for_finding(input, finding),
             Some(Inference::CustomPrefix | Inference::CustomMap)
@@ -218,7 +216,7 @@ pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Find
 /// Whether the rule assumes a hand-written poll loop, but the consumer runs in Spring's listener container,
 /// which processes every record before polling again.
 pub(super) fn framework_runs_the_poll_loop(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    Host::of(input.client) == Some(Host::Spring) && PolicyFlag::OwnPollLoop.applies_to(finding)
+    input.client.host() == Some(Host::Spring) && PolicyFlag::OwnPollLoop.applies_to(finding)
 }
 
 /// Whether the rule is about group membership, but the consumer assigns partitions itself, as a Flink source does.
@@ -227,7 +225,7 @@ pub(super) fn consumer_joins_no_group(input: &RuleInput<'_>, finding: &Finding) 
     let only_assigns =
         || code.is_some_and(|file| file.contains_any(&[".assign("]) && !file.contains_any(&["subscribe"]));
     PolicyFlag::GroupMember.applies_to(finding)
-        && (Host::of(input.client) == Some(Host::Flink) || only_assigns())
+        && (input.client.host() == Some(Host::Flink) || only_assigns())
 }
 
 pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Finding) -> bool {
@@ -416,7 +414,7 @@ fn other_reader(input: &RuleInput<'_>, finding: &Finding) -> Option<OtherReader>
 /// code is still a mistake, because nothing replaces it.
 pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.outcome == Outcome::RefusesToStart
-        && Host::of(input.client) == Some(Host::Code)
+        && input.client.host() == Some(Host::Code)
         && entries(finding, input.client).next().is_some_and(|entry| {
             let is_blank = |key| is_placeholder_of(key, entry.marked_value());
             !entry.marked_value().contains("${")
@@ -456,7 +454,7 @@ pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &
 /// Whether this is Spring Boot's default client in an application that defines its own factory, which is
 /// checked instead.
 pub(super) fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
-    Host::of(input.client) == Some(Host::Spring)
+    input.client.host() == Some(Host::Spring)
         && input
             .client
             .layered()
@@ -572,7 +570,7 @@ pub(super) fn pair_uses_different_topics(
     finding.rule == rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
         && consumer.code.reads_only_external_topics
         && consumer.application.id == producer.application.id
-        && Host::of(other.client) == Some(Host::Spring)
+        && other.client.host() == Some(Host::Spring)
         && !is_binding
 }
 

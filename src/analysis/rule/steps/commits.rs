@@ -4,7 +4,8 @@ use crate::{
     analysis::finding::RemainingStep,
     base::version::Family,
     input::{
-        client::{Client, ClientEntry, FrameworkCommits, Host, LayeredClient, MANUAL_ACK_MODES},
+        client::{Client, ClientEntry, FrameworkCommits, LayeredClient, MANUAL_ACK_MODES},
+        document::Host,
         frameworks::{config_source::relaxed_name, spring::ACK_MODE},
         reader::is_source_code,
     },
@@ -20,7 +21,7 @@ pub(crate) fn step_to_commit(consumer: &Client) -> Option<RemainingStep> {
     }
     let Some(client) = consumer.layered() else { return Some(RemainingStep::CommitInJavaLoop) };
 
-    let step = match (Host::of(consumer), client.commits.by_framework) {
+    let step = match (consumer.host(), client.commits.by_framework) {
         (Some(Host::Spring), _) if !has_listener_container(client) => {
             RemainingStep::CommitInLoopBesideListeners
         }
@@ -63,5 +64,5 @@ pub(crate) fn is_manual_ack_mode(mode: ClientEntry<'_>) -> bool {
 
 /// Whether a HOCON block is that of Alpakka or Pekko. Any other block is only inferred to be a client.
 fn is_of_stream_library(consumer: &Client, client: &LayeredClient) -> bool {
-    consumer.source_kind() == Some("hocon") && client.inference.is_none()
+    consumer.host() == Some(Host::Hocon) && client.inference.is_none()
 }

@@ -7,8 +7,8 @@ use crate::{
     analysis::finding::RemainingStep,
     base::source::Source,
     input::{
-        client::{Client, Host, ParsedFile},
-        document::ClientKind,
+        client::{Client, ParsedFile},
+        document::{ClientKind, Host},
         search::without_comments,
     },
     kafka::Role,
@@ -38,7 +38,7 @@ impl ClientPart<'_> {
             return Some(true);
         }
 
-        match Host::of(self.part)? {
+        match self.part.host()? {
             // The call is in another file.
             Host::Spring if is_created_by_factory_call(client) => Some(false),
             // Micronaut and Camel commit only with a further option, which already disables auto-commit.

@@ -7,11 +7,11 @@ use crate::{
     base::{rule_id, version::Version},
     input::{
         client::{
-            ClientLayer, Correction, Host, LayerSetting, LayerValue, LayeredClient, Problem, Receiver,
+            ClientLayer, Correction, LayerSetting, LayerValue, LayeredClient, Problem, Receiver,
             SettingLocation,
         },
         code::keys::is_delivery_key,
-        document::ClientKind,
+        document::{ClientKind, Host},
         frameworks::spring::{ACK_MODE, is_transaction_prefix},
     },
     kafka::{self, KeyId, Role},
@@ -21,7 +21,7 @@ const CUSTOM_FACTORY: &str = "the application defines its own factory";
 
 /// Whether `client` is the consumer that Spring Boot provides to listeners.
 pub(super) fn is_listener_consumer(client: &LayeredClient) -> bool {
-    Host::Spring.is_source_of(&client.metadata)
+    client.metadata.host == Some(Host::Spring)
         && client.metadata.reader == Some(ClientKind::Consumer)
         && client.name.is_none()
 }
@@ -44,19 +44,19 @@ pub(super) fn adjust_clients(
 ) {
     usage.property_reads.mark_read_settings(clients);
 
-    for client in clients.iter_mut().filter(|client| Host::Application.is_source_of(&client.metadata)) {
+    for client in clients.iter_mut().filter(|client| client.metadata.host == Some(Host::Application)) {
         client.is_unused = feeds_client_in_code(client, usage, in_code);
         add_keys_set_in_code(client, in_code);
     }
 
-    for client in clients.iter_mut().filter(|client| Host::Micronaut.is_source_of(&client.metadata)) {
+    for client in clients.iter_mut().filter(|client| client.metadata.host == Some(Host::Micronaut)) {
         let is_annotated = annotated.iter().any(|role| client.metadata.reader == Some(*role));
         if is_annotated {
             client.layers.push(ClientLayer::open("an annotation adds settings"));
         }
     }
 
-    for client in clients.iter_mut().filter(|client| Host::Quarkus.is_source_of(&client.metadata)) {
+    for client in clients.iter_mut().filter(|client| client.metadata.host == Some(Host::Quarkus)) {
         usage.quarkus.adjust(client);
         let may_get_an_id = usage.uses_quarkus_transactions
             && usage.quarkus.may_have_transactions(client)
@@ -67,7 +67,7 @@ pub(super) fn adjust_clients(
         }
     }
 
-    for client in clients.iter_mut().filter(|client| Host::Camel.is_source_of(&client.metadata)) {
+    for client in clients.iter_mut().filter(|client| client.metadata.host == Some(Host::Camel)) {
         if usage.has_endpoint_options {
             client.layers.push(ClientLayer::open("an endpoint's URI has delivery options"));
         }
@@ -77,7 +77,7 @@ pub(super) fn adjust_clients(
     let has_bindings = clients.iter().any(|client| client.name.is_some())
         || usage.wiring.declared.functions.iter().any(|function| function.is_streams);
     clients.retain_mut(|client| {
-        !Host::Spring.is_source_of(&client.metadata)
+        client.metadata.host != Some(Host::Spring)
             || adjust_spring_client(client, usage, in_code, has_bindings, prefix_check)
     });
 

@@ -6,8 +6,8 @@ use super::wiring::Wiring;
 use crate::{
     input::{
         assembly::Files,
-        client::{Caveat, CaveatEffect, Host, LayeredClient},
-        document::{ClientKind, Gap, GapKind},
+        client::{Caveat, CaveatEffect, LayeredClient},
+        document::{ClientKind, Gap, GapKind, Host},
         layout::{Dependencies, Dependency, MAIN_RESOURCES, applications_of, module_of},
     },
     kafka::DeliveryGuarantee,
@@ -36,7 +36,7 @@ pub(super) fn mark_missing_kafka_module(
         remedy: Some(format!("{STARTER} as a dependency")),
         ..Caveat::new(guarantee, &*reason, None)
     });
-    for client in clients.iter_mut().filter(|client| Host::Spring.is_source_of(&client.metadata)) {
+    for client in clients.iter_mut().filter(|client| client.metadata.host == Some(Host::Spring)) {
         client.caveats.extend(caveats.clone());
         let gap = Gap {
             has_row: false,

@@ -4,7 +4,7 @@ use super::connectors;
 use crate::{
     base::{source::Source, version::Family},
     input::{
-        client::{ClientLayer, FrameworkCommits, Host, LayerSetting, LayerValue, LayeredClient},
+        client::{ClientLayer, FrameworkCommits, LayerSetting, LayerValue, LayeredClient},
         code::{
             jvm::{KAFKA, REACTOR, SPRING, UNKNOWN_LIBRARY},
             module::Module,
@@ -12,7 +12,7 @@ use crate::{
             site::CodeClient,
             target::{ClientTarget, ImpliedSettings},
         },
-        document::{ClientKind, Gap},
+        document::{ClientKind, Gap, Host},
         frameworks::{application::versions_for, spring::releases_without_auto_commit},
     },
     kafka::Role,
@@ -57,7 +57,7 @@ pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClie
     client.layers.insert(0, defaults);
     client.layers.push(layer(forced));
 
-    client.metadata.holder = Some(if library == SPRING { Host::Spring } else { Host::Code }.name());
+    client.metadata.host = Some(if library == SPRING { Host::Spring } else { Host::Code });
     if client.library.family() == Family::Java && !matches!(library, KAFKA | SPRING | UNKNOWN_LIBRARY) {
         client.commits.by_framework.get_or_insert(FrameworkCommits::NotSeen);
     }

@@ -8,14 +8,14 @@ use crate::{
     base::source::Span,
     input::{
         client::Inference,
-        document::ClientKind,
+        document::{ClientKind, Host},
         syntax::tree::{Content, Member, Node, is_properties},
     },
     kafka::{ClientType, KeyId},
 };
 
 /// The `source` name of these settings in JSON output.
-const SOURCE_KIND: &str = "application";
+const HOST: Host = Host::Application;
 
 /// The top-level keys that frameworks interpret themselves.
 const FRAMEWORK_ROOTS: [&str; 3] = ["mp", "quarkus", "spring"];
@@ -80,7 +80,7 @@ fn collect_maps<'a>(
     if let Content::Lines(text) = &*member.value.content
         && is_properties(&member.name)
     {
-        parts.push(Part::from_embedded(&member.name, SOURCE_KIND, text).with_external_settings());
+        parts.push(Part::from_embedded(&member.name, HOST, text).with_external_settings());
     }
     collect_nested_maps(&member.value, reader, parts);
 }
@@ -97,7 +97,7 @@ fn collect_nested_maps<'a>(
     let keys: Vec<KeyId> = node.members().iter().filter_map(|member| distinctive_key(&member.name)).collect();
     // A single Kafka key may be a coincidence, unless it is `bootstrap.servers`.
     if keys.len() > 1 || node.get("bootstrap.servers").is_some() {
-        let mut part = Part::new(SOURCE_KIND, reader(node)).with_external_settings();
+        let mut part = Part::new(HOST, reader(node)).with_external_settings();
         part.map_start = node.span.start;
         part.inference = Some(Inference::CustomMap);
         for member in node.members().iter().filter(|member| member.value.text().is_some()) {
@@ -127,7 +127,8 @@ pub(crate) fn read_top_level_keys<'a>(root: &'a Node<'_>) -> Option<Part<'a>> {
         return None;
     }
 
-    let mut part = Part::new("yaml", is_connector.then_some(ClientKind::Connector)).with_external_settings();
+    let mut part =
+        Part::new(Host::Yaml, is_connector.then_some(ClientKind::Connector)).with_external_settings();
     for member in root.members().iter().filter(|member| member.value.whole_text().is_some()) {
         part.add_member(member);
     }

@@ -14,8 +14,7 @@ use super::{
 use crate::{
     base::source::Span,
     input::{
-        client::Host,
-        document::{ClientKind, Limit},
+        document::{ClientKind, Host, Limit},
         syntax::tree::{MergeTags, Node},
     },
 };
@@ -100,14 +99,14 @@ fn propagate_broker_counts(parts: &mut [Part<'_>]) {
 /// Drops the ConfigMaps that a workload in the same file loads. They are checked as part of the workload,
 /// whose image is known.
 fn drop_loaded_config_maps(parts: &mut Vec<Part<'_>>) {
-    let workloads = parts.iter().filter(|part| Host::Kubernetes.is_source_of(&part.metadata));
+    let workloads = parts.iter().filter(|part| part.metadata.host == Some(Host::Kubernetes));
     let local_variables =
         workloads.flat_map(|part| part.environment.variables()).filter(|variable| variable.file.is_none());
     let loaded_spans: HashSet<Span> = local_variables.map(|variable| variable.name_span).collect();
     let is_loaded = |part: &Part<'_>| {
         part.settings.first().is_some_and(|setting| loaded_spans.contains(&setting.key_span))
     };
-    parts.retain(|part| Host::Kubernetes.is_source_of(&part.metadata) || !is_loaded(part));
+    parts.retain(|part| part.metadata.host == Some(Host::Kubernetes) || !is_loaded(part));
 }
 
 /// Keeps only one of the services that share a YAML anchor and interpret its settings in the same way.

@@ -1,7 +1,10 @@
 //! Reads Confluent for Kubernetes resources: connectors, and the `configOverrides` of workers and brokers.
 
 use super::{Neighbours, Part, environment::release_in_image, part::split_assignment};
-use crate::input::{document::ClientKind, syntax::tree::Node};
+use crate::input::{
+    document::{ClientKind, Host},
+    syntax::tree::Node,
+};
 
 /// Reads the worker, connector or brokers that a Confluent resource defines.
 pub(super) fn read_confluent_resource<'a>(
@@ -39,7 +42,7 @@ pub(super) fn read_confluent_resource<'a>(
 
 /// Reads the `key=value` items of `spec.configOverrides.server`.
 fn read_config_overrides<'a>(reader: ClientKind, spec: &'a Node<'_>) -> Part<'a> {
-    let mut part = Part::new("confluent", Some(reader));
+    let mut part = Part::new(Host::Confluent, Some(reader));
     let server = spec.get("configOverrides").and_then(|overrides| overrides.get("server"));
     for (key, key_span, value, value_span) in
         server.into_iter().flat_map(Node::items).filter_map(split_assignment)
@@ -50,7 +53,7 @@ fn read_config_overrides<'a>(reader: ClientKind, spec: &'a Node<'_>) -> Part<'a>
 }
 
 fn read_connector<'a>(spec: &'a Node<'_>) -> Part<'a> {
-    let mut part = Part::new("confluent", Some(ClientKind::Connector));
+    let mut part = Part::new(Host::Confluent, Some(ClientKind::Connector));
     part.add_fields(spec, &[("class", "connector.class"), ("taskMax", "tasks.max")]);
     for member in spec.get("configs").into_iter().flat_map(Node::members) {
         part.add_member(member);

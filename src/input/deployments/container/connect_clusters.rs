@@ -10,8 +10,8 @@ use super::{
 use crate::{
     base::{rule_id, source::Source},
     input::{
-        client::{Host, Problem},
-        document::ClientKind,
+        client::Problem,
+        document::{ClientKind, Host},
         syntax::tree::Node,
     },
 };
@@ -79,7 +79,7 @@ pub(super) fn report_shared_groups(
         clashes.collect::<Vec<_>>()
     };
 
-    if local_clusters.iter().any(|(_, part)| Host::Strimzi.is_source_of(&part.metadata)) {
+    if local_clusters.iter().any(|(_, part)| part.metadata.host == Some(Host::Strimzi)) {
         for cluster in earlier_files() {
             register(&cluster);
         }

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     input::{
-        document::{ClientKind, UNKNOWN},
+        document::{ClientKind, Host, UNKNOWN},
         syntax::{
             tree::{Content, Node, is_properties},
             variables::{EnvVar, images::Image},
@@ -115,8 +115,8 @@ fn read_resource<'a>(root: &'a Node<'_>, context: &ManifestContext<'_>) -> Vec<P
         return read_confluent_resource(kind, root, context.neighbours).into_iter().collect();
     }
     match kind {
-        "ConfigMap" => read_data_map(root, "data", "configmap", context),
-        "Secret" => read_data_map(root, "stringData", "secret", context),
+        "ConfigMap" => read_data_map(root, "data", Host::ConfigMap, context),
+        "Secret" => read_data_map(root, "stringData", Host::Secret, context),
         "" => Vec::new(),
         // Custom resources can be workloads too.
         _ => read_workload(
@@ -133,7 +133,7 @@ fn read_resource<'a>(root: &'a Node<'_>, context: &ManifestContext<'_>) -> Vec<P
 fn read_data_map<'a>(
     root: &'a Node<'_>,
     field: &str,
-    source_kind: &'static str,
+    host: Host,
     context: &ManifestContext<'_>,
 ) -> Vec<Part<'a>> {
     let Some(data) = root.get(field) else { return Vec::new() };
@@ -144,20 +144,20 @@ fn read_data_map<'a>(
     };
 
     let mut parts = Vec::new();
-    let mut keys = Part::new(source_kind, None);
+    let mut keys = Part::new(host, None);
     for member in data.members() {
         match &*member.value.content {
             Content::Lines(text) if is_properties(&member.name) => {
                 let mut part =
-                    Part::from_embedded(&member.name, source_kind, text).with_application(data.span.start);
+                    Part::from_embedded(&member.name, host, text).with_application(data.span.start);
                 for setting in part.settings.iter_mut().filter(|setting| is_replaced(&setting.key)) {
                     setting.value = UNKNOWN.into();
                 }
                 parts.push(part);
             }
             Content::Lines(text) if is_yaml(&member.name) && !is_jmx_exporter_config(text.text()) => {
-                let part = Part::from_embedded(&member.name, source_kind, text)
-                    .with_client_kind(ClientKind::Application);
+                let part =
+                    Part::from_embedded(&member.name, host, text).with_client_kind(ClientKind::Application);
                 parts.push(part.with_application(data.span.start));
             }
             Content::Text(_) | Content::Bare(_) => keys.add_member(member),
@@ -174,7 +174,7 @@ fn read_data_map<'a>(
         keys.has_unknown_image = image.is_some_and(|image| !Image::is_known(&image));
     }
 
-    let variables = parts_from_variables(root, data, source_kind, context.neighbours);
+    let variables = parts_from_variables(root, data, host, context.neighbours);
     if variables.is_empty() && keys.count() > 0 {
         parts.push(keys);
     }
@@ -200,12 +200,11 @@ fn is_yaml(name: &str) -> bool {
 fn parts_from_variables<'a>(
     root: &Node<'_>,
     data: &Node<'_>,
-    source_kind: &'static str,
+    host: Host,
     neighbours: &dyn Neighbours,
 ) -> Vec<Part<'a>> {
     let environment = ContainerEnv::of(data.members().iter().map(EnvVar::from_member));
-    let standalone =
-        ContainerSpec { site: Some(data.span), ..ContainerSpec::new(source_kind, "", environment) };
+    let standalone = ContainerSpec { site: Some(data.span), ..ContainerSpec::new(host, "", environment) };
     let consumer =
         ResourceRef::of(root).and_then(|resource| Some((neighbours.consumer_image(&resource)?, resource)));
     let Some((image, resource)) = consumer else { return standalone.parts() };

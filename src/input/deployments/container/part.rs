@@ -7,9 +7,9 @@ use super::{LoadedMounts, ModuleLink, env_var::ContainerEnv};
 use crate::{
     base::source::{Source, Span},
     input::{
-        client::{Host, Inference, Problem, Workload},
+        client::{Inference, Problem, Workload},
         document::{
-            ClientKind, ClientMetadata, Entry, FrameworkSetting, Gap, Nested, ParsedEntry, SyntaxKind,
+            ClientKind, ClientMetadata, Entry, FrameworkSetting, Gap, Host, Nested, ParsedEntry, SyntaxKind,
             SyntaxProblem, UNKNOWN,
         },
         syntax::{
@@ -82,17 +82,17 @@ const MAX_ALIASES: usize = 1 << 14;
 
 impl<'a> Part<'a> {
     /// Creates an empty part for a kind of source, such as `compose`.
-    pub(crate) fn new(source_kind: &'static str, reader: Option<ClientKind>) -> Self {
+    pub(crate) fn new(host: Host, reader: Option<ClientKind>) -> Self {
         Self {
-            metadata: ClientMetadata { holder: Some(source_kind), reader, ..ClientMetadata::default() },
+            metadata: ClientMetadata { host: Some(host), reader, ..ClientMetadata::default() },
             ..Self::default()
         }
     }
 
     /// Creates a part from an embedded properties file.
-    pub(super) fn from_embedded(name: &str, source_kind: &'static str, text: &'a Arc<Embedded>) -> Self {
+    pub(super) fn from_embedded(name: &str, host: Host, text: &'a Arc<Embedded>) -> Self {
         let metadata =
-            ClientMetadata { name: name.to_owned(), holder: Some(source_kind), ..ClientMetadata::default() };
+            ClientMetadata { name: name.to_owned(), host: Some(host), ..ClientMetadata::default() };
         let mut part = Self { metadata, text: Some(Arc::clone(text)), ..Self::default() };
         part.add_embedded_entries(text);
         part
@@ -160,7 +160,7 @@ impl<'a> Part<'a> {
 
     /// Whether the part is a map or embedded file under an application-defined name.
     pub(crate) fn is_application_defined(&self) -> bool {
-        Host::Application.is_source_of(&self.metadata)
+        self.metadata.host == Some(Host::Application)
     }
 
     /// Whether the part is certain to become a client, regardless of its keys.
@@ -174,8 +174,8 @@ impl<'a> Part<'a> {
     }
 
     /// Sets the kind of source that contains the settings.
-    pub(crate) fn with_source_kind(mut self, source_kind: &'static str) -> Self {
-        self.metadata.holder = Some(source_kind);
+    pub(crate) fn with_host(mut self, host: Host) -> Self {
+        self.metadata.host = Some(host);
         self
     }
 

@@ -7,7 +7,10 @@ use crate::{
         rule_id,
         version::{VersionSet, releases},
     },
-    input::client::{Host, LayerValue, LayeredClient, Problem, SettingLocation},
+    input::{
+        client::{LayerValue, LayeredClient, Problem, SettingLocation},
+        document::Host,
+    },
 };
 
 /// Reports each producer that shares its transactional id and brokers with an earlier service in the same
@@ -24,7 +27,7 @@ pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
         if first != service {
             // Before 3.0, spring-kafka's listener containers append the input partition.
             let is_per_partition =
-                Host::Spring.is_source_of(&client.metadata) && !client.code.serves_no_listener;
+                client.metadata.host == Some(Host::Spring) && !client.code.serves_no_listener;
             let problem =
                 Problem::new(rule_id::TRANSACTIONAL_ID_SHARED, &at.raw_key).with_location(at.entry());
             let problem = problem.variant("services").with_arg("owner", service).with_arg("part", &*first);

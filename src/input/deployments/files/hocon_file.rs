@@ -11,7 +11,7 @@ use crate::{
         assembly::Files,
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, OverlaidValue},
         deployments::container::{Contents, Deployment, Part, has_unit, infer_client_kind},
-        document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Syntax},
+        document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, GapKind, Host, Syntax},
         syntax::{
             hocon::{
                 find_includers, has_hocon_extension,
@@ -268,7 +268,7 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
         });
     }
 
-    let mut part = Part::new("hocon", Some(reader))
+    let mut part = Part::new(Host::Hocon, Some(reader))
         .with_external_settings()
         .with_name(prefix.trim_end_matches('.'))
         .with_settings(settings, &expanded.included);

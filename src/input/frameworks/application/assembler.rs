@@ -16,8 +16,8 @@ use crate::{
     base::sort::sorted_unique,
     input::{
         assembly::{Assembler, Assembly, Files, SOURCE_CODE},
-        client::{Host, LayerSetting, LayeredClient, ParsedFile, SettingLocation},
-        document::Syntax,
+        client::{LayerSetting, LayeredClient, ParsedFile, SettingLocation},
+        document::{Host, Syntax},
         frameworks::{
             config_source::{
                 ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,

@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     input::{
-        client::{Host, LayerValue, to_dotted_key},
+        client::{LayerValue, to_dotted_key},
         deployments::container::has_unit,
-        document::{ClientKind, Syntax},
+        document::{ClientKind, Host, Syntax},
         frameworks::config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
     },
     kafka::{DeliveryUse, KeyId, key},

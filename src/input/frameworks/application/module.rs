@@ -15,8 +15,8 @@ use crate::{
     base::{placeholder, source::Source},
     input::{
         assembly::{DeclaredService, Files},
-        client::{ClientLayer, Host, LayerSetting, LayerValue, LayeredClient},
-        document::{ClientKind, Gap},
+        client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
+        document::{ClientKind, Gap, Host},
         frameworks::{
             camel,
             config_source::{
@@ -300,7 +300,7 @@ impl Application {
                 document.source(),
                 vec![ClientLayer { document: Some(document.clone()), ..ClientLayer::default() }],
             );
-            client.metadata.holder = Some(self.framework.host().name());
+            client.metadata.host = Some(self.framework.host());
             client.metadata.reader = Some(ClientKind::Clients);
             client
         });

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::detect::mentions_any;
 use crate::{
     input::{
-        client::{Host, LayerSetting},
+        client::LayerSetting,
+        document::Host,
         frameworks::config_source::{
             AppFramework, Environment, LaunchContext, Level, Property, PropertySource, known_text,
             split_list, variable_name,

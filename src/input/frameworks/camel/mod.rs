@@ -12,8 +12,8 @@ pub(crate) use self::endpoints::find_endpoint_uri;
 use crate::{
     base::rule_id,
     input::{
-        client::{Correction, Host, LayerSetting, LayerValue, Problem},
-        document::{ClientKind, FrameworkDefault},
+        client::{Correction, LayerSetting, LayerValue, Problem},
+        document::{ClientKind, FrameworkDefault, Host},
         frameworks::config_source::{
             ClientDraft, ConfigDialect, Environment, PropertyDefinition, Versions, is_for_other_role,
             known_text, relaxed_name,

@@ -14,10 +14,8 @@ use super::{
 use crate::{
     base::source::{FileSpan, Source},
     input::{
-        client::{
-            ClientLayer, Host, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames, UnreadSource,
-        },
-        document::{ClientKind, Limit, Syntax},
+        client::{ClientLayer, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames, UnreadSource},
+        document::{ClientKind, Host, Limit, Syntax},
     },
     kafka::DeliveryUse,
 };
@@ -360,7 +358,7 @@ fn finish_client(
     client.problems.extend(draft.problems);
     client.depends_on.extend(environment.sources().cloned());
     client.depends_on.dedup_by(|next, previous| next.name() == previous.name());
-    client.metadata.holder = Some(draft.framework.name());
+    client.metadata.host = Some(draft.framework);
     client.metadata.reader = Some(draft.role);
     client
 }

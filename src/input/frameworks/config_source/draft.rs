@@ -7,10 +7,8 @@ use crate::{
         version::VersionSet,
     },
     input::{
-        client::{
-            Caveat, FrameworkCommits, Host, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem,
-        },
-        document::{Because, ClientKind},
+        client::{Caveat, FrameworkCommits, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem},
+        document::{Because, ClientKind, Host},
     },
     kafka::{ClientType, DeliveryUse, KeyId},
 };

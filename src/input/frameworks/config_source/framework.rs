@@ -12,8 +12,8 @@ use crate::{
     base::version::VersionSet,
     input::{
         assembly::FrameworkVersion,
-        client::{Host, LayerSetting},
-        document::{Gap, Limit},
+        client::LayerSetting,
+        document::{Gap, Host, Limit},
     },
 };
 

@@ -6,10 +6,8 @@ use crate::{
     base::version::VersionSet,
     input::{
         assembly::Files,
-        client::{
-            ClientLayer, Editable, Host, LayerOrigin, LayerSetting, LayerValue, LayeredClient, ParsedFile,
-        },
-        document::{DeclaredReleases, FrameworkDefault},
+        client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient, ParsedFile},
+        document::{DeclaredReleases, FrameworkDefault, Host},
         layout::{Dependencies, module_of},
     },
     kafka::Role,
@@ -53,7 +51,7 @@ pub(crate) fn shaded_release(file: &Path, files: &Files) -> Option<DeclaredRelea
 /// Whether a file is a SQL script whose build has no Kafka connector. The connector then comes from the cluster,
 /// and brings its own kafka-clients.
 pub(crate) fn runs_on_connector_of_cluster(file: &ParsedFile, files: &Files) -> bool {
-    let is_script = || file.parts().first().is_some_and(|table| Host::of(table) == Some(Host::Flink));
+    let is_script = || file.parts().first().is_some_and(|table| table.host() == Some(Host::Flink));
     let path = || files.path(file.source());
     let has_connector = |path: &Path| {
         let module = path.parent().and_then(|directory| module_of(directory, files));
@@ -121,7 +119,7 @@ pub(crate) fn add_defaults(client: &mut LayeredClient) {
         unshade_class_names(setting);
     }
     client.layers.insert(0, ClientLayer::new(serdes.into_iter().chain([default])));
-    client.metadata.holder = Some(Host::Flink.name());
+    client.metadata.host = Some(Host::Flink);
 }
 
 /// Restores the original names of Kafka classes that the SQL connector's jar relocates, so that rules

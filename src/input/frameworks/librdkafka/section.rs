@@ -6,7 +6,7 @@ use crate::{
     base::source::Span,
     input::{
         client::{Client, ClientEntry, ClientLayer, ClientLibrary, LayeredClient, ParsedFile},
-        document::ClientMetadata,
+        document::{ClientMetadata, Host},
         syntax::properties::section_name,
     },
     kafka::{self, KeyId, Role},
@@ -16,7 +16,7 @@ use crate::{
 pub(crate) struct Section<'a> {
     pub(super) whole: &'a Client,
     /// The kind of source that the clients of the file share, such as `configmap`.
-    pub(super) holder: Option<&'static str>,
+    pub(super) host: Option<Host>,
     /// The section's name or the map's path. Empty at the top level.
     pub(crate) name: &'a str,
     /// The entries, each with its key within the section.
@@ -27,7 +27,7 @@ pub(crate) struct Section<'a> {
 
 impl<'a> Section<'a> {
     fn new(client: &'a Client, name: &'a str) -> Self {
-        Self { whole: client, holder: client.source_kind(), name, entries: Vec::new(), inherited: Vec::new() }
+        Self { whole: client, host: client.host(), name, entries: Vec::new(), inherited: Vec::new() }
     }
 
     pub(crate) fn from_whole_file(client: &'a Client) -> Self {
@@ -60,7 +60,7 @@ impl<'a> Section<'a> {
     /// client.
     pub(crate) fn from_maps(file: &'a ParsedFile) -> Vec<Self> {
         let client = file.whole();
-        let holder = file.source_kind(None);
+        let host = file.host();
         let claimed: HashSet<Span> = file
             .parts()
             .iter()
@@ -79,7 +79,7 @@ impl<'a> Section<'a> {
             let current = open.get_mut(path).and_then(|(index, keys)| keys.insert(key).then_some(*index));
             let index = current.unwrap_or_else(|| {
                 open.insert(path, (sections.len(), HashSet::from([key])));
-                sections.push(Self { holder, ..Self::new(client, path.trim_end_matches('.')) });
+                sections.push(Self { host, ..Self::new(client, path.trim_end_matches('.')) });
                 sections.len() - 1
             });
             sections[index].entries.push((key, entry));
@@ -108,7 +108,7 @@ impl<'a> Section<'a> {
             client.name.is_some() && matches!(library, ClientLibrary::Java | ClientLibrary::LibrdkafkaOrJava);
         client.metadata = ClientMetadata {
             name: configured.file_name().into(),
-            holder: self.holder,
+            host: self.host,
             listed: configured.listed_releases().cloned(),
             ..client.metadata
         };

@@ -17,10 +17,10 @@ use crate::{
     },
     input::{
         client::{
-            CaveatEffect, Correction, FrameworkCommits, Host, LayerSetting, LayerValue, OffsetLink,
-            OffsetRoute, Problem,
+            CaveatEffect, Correction, FrameworkCommits, LayerSetting, LayerValue, OffsetLink, OffsetRoute,
+            Problem,
         },
-        document::{Because, ClientKind, FrameworkDefault},
+        document::{Because, ClientKind, FrameworkDefault, Host},
         frameworks::config_source::{
             ClientDraft, Environment, PropertyDefinition, Versions, audit::SMALLRYE, framework_defaults,
             is_for_other_role, known_text,

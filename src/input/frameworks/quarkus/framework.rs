@@ -9,8 +9,8 @@ use super::{
 use crate::{
     base::version::releases,
     input::{
-        client::{Host, LayerSetting},
-        document::ClientKind,
+        client::LayerSetting,
+        document::{ClientKind, Host},
         frameworks::config_source::{
             AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions,
         },

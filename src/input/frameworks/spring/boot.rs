@@ -15,9 +15,9 @@ use crate::{
     },
     input::{
         client::{
-            Caveat, Correction, Host, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
+            Caveat, Correction, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
         },
-        document::{Because, ClientKind, FrameworkDefault},
+        document::{Because, ClientKind, FrameworkDefault, Host},
         frameworks::config_source::{
             ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults,
             is_for_other_role, known_text, relaxed_name,

@@ -22,10 +22,9 @@ use crate::{
     base::rule_id,
     input::{
         client::{
-            Caveat, FrameworkCommits, Host, LayerSetting, MANUAL_ACK_MODES, OffsetLink, OffsetRoute,
-            OtherReader,
+            Caveat, FrameworkCommits, LayerSetting, MANUAL_ACK_MODES, OffsetLink, OffsetRoute, OtherReader,
         },
-        document::ClientKind,
+        document::{ClientKind, Host},
         frameworks::config_source::{
             AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition,
             Versions, audit, is_for_other_role, relaxed_name,

@@ -16,8 +16,8 @@ use crate::{
         version::{VersionSet, releases},
     },
     input::{
-        client::{Caveat, Host, LayerOrigin, LayerSetting, LayerValue, Problem},
-        document::{Because, ClientKind, FrameworkDefault},
+        client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
+        document::{Because, ClientKind, FrameworkDefault, Host},
         frameworks::config_source::{
             ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
         },

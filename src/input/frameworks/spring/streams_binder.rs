@@ -12,8 +12,8 @@ use super::{
 use crate::{
     base::version::{VersionSet, releases},
     input::{
-        client::{Host, LayerSetting},
-        document::ClientKind,
+        client::LayerSetting,
+        document::{ClientKind, Host},
         frameworks::config_source::{ClientDraft, is_for_other_role, known_text},
     },
     kafka::{DeliveryUse, KeyId},

@@ -13,10 +13,10 @@ use crate::{
     },
     input::{
         client::{
-            ClientLayer, Editable, Explicit, Host, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
+            ClientLayer, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, LayeredClient,
             SettingLocation,
         },
-        document::{ClientKind, ClientMetadata, DeclaredReleases, Entry, Gap, GapKind},
+        document::{ClientKind, ClientMetadata, DeclaredReleases, Entry, Gap, GapKind, Host},
     },
     kafka::{self, BrokerSetting, KeyId, Layout, Role, apache_release_for_platform, releases_beginning_with},
 };
@@ -73,7 +73,7 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
         name: Some(format!("logged at line {}", dump.line)),
         site: entries.first().map(|entry| entry.key_span),
         metadata: ClientMetadata {
-            holder: Some(Host::Log.name()),
+            host: Some(Host::Log),
             reader,
             release,
             application: dump.line,

@@ -15,7 +15,7 @@ use crate::{
         text::join_and,
         version::{Version, VersionSet, release},
     },
-    input::client::Host,
+    input::document::Host,
     kafka::Role,
 };
 
@@ -73,8 +73,7 @@ pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<
             continue;
         }
 
-        let variant =
-            if Host::of(file.client) == Some(Host::Strimzi) { Variant::OfOperator } else { variant };
+        let variant = if file.client.host() == Some(Host::Strimzi) { Variant::OfOperator } else { variant };
         cx.report_at(FileRule::CopiesAboveBrokers, entry)
             .only_on(enforcing)
             .arg(Argument::Meant, remedy(&[key]))
@@ -134,7 +133,7 @@ fn number_or_default(file: &RuleInput<'_>, key: &str, default: u64) -> Option<u6
     let is_complete =
         client.container().is_none_or(|container| container.is_whole) && !client.has_external_settings();
     // Strimzi's operator names a worker's topics, but does not set their replication factors.
-    let is_strimzi_worker = Host::of(client) == Some(Host::Strimzi) && file.role == Role::ConnectWorker;
+    let is_strimzi_worker = client.host() == Some(Host::Strimzi) && file.role == Role::ConnectWorker;
     (is_complete || is_strimzi_worker).then_some(default)
 }
 

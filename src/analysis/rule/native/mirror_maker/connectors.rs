@@ -7,7 +7,7 @@ use crate::{
         input::RuleInput,
         text::{literal, split_list},
     },
-    input::client::{ClientEntry, Host},
+    input::{client::ClientEntry, document::Host},
     kafka::Role,
 };
 
@@ -20,7 +20,7 @@ pub(in crate::analysis::rule) fn is_mirror(file: &RuleInput<'_>) -> bool {
     file.role == Role::MirrorMaker
         || match file.get("connector.class") {
             Some(class) => class.trimmed_marked_value().starts_with("org.apache.kafka.connect.mirror."),
-            None => Host::of(file.client) == Some(Host::Strimzi),
+            None => file.client.host() == Some(Host::Strimzi),
         }
 }
 

@@ -27,8 +27,8 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::{Client, Host},
-        document::{Gap, GapKind},
+        client::Client,
+        document::{Gap, GapKind, Host},
         frameworks::config_source::is_application_file,
         layout::{Dependencies, build_root, deployed_module, is_module_file, is_source_code},
         overlays::{charts_around, patches_in},
@@ -507,7 +507,7 @@ impl<'a> Accounting<'a> {
 }
 
 fn services_with_camel(files: &[LoadedFile], signs_by_file: &Unaccounted, cache: &Files) -> HashSet<PathBuf> {
-    let rows = layered_clients(files).filter(|(_, client)| Host::Camel.is_source_of(&client.metadata));
+    let rows = layered_clients(files).filter(|(_, client)| client.metadata.host == Some(Host::Camel));
     let endpoints = signs_by_file
         .iter()
         .filter(|(_, pieces)| pieces.iter().any(|(sign, _)| matches!(sign.subject, Subject::Endpoint)));

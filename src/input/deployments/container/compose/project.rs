@@ -18,6 +18,7 @@ use crate::{
     input::{
         client::{Problem, UnreadSource, Workload},
         deployments::container::{env_var::EnvLayer, environment::ContainerSpec, neighbours::Neighbours},
+        document::Host,
         syntax::variables::EnvVar,
     },
 };
@@ -147,7 +148,7 @@ impl<'a> ComposeProject<'a> {
             depends_on: service.sources.iter().chain(&self.dotenv_files).cloned().collect(),
             problems,
             ..ContainerSpec::new(
-                "compose",
+                Host::Compose,
                 &self.interpolate(service.image.as_deref().unwrap_or_default()),
                 environment,
             )

@@ -6,6 +6,7 @@ use std::borrow::Cow;
 use super::spec::ContainerSpec;
 use crate::input::{
     deployments::container::{Part, env_var::ContainerEnv},
+    document::Host,
     syntax::{
         tree::{Content, Node},
         variables::{EnvVar, images::Image},
@@ -35,7 +36,7 @@ fn collect_variables<'a>(name: &str, node: &'a Node<'_>, parts: &mut Vec<Part<'a
             continue;
         }
 
-        let container = ContainerSpec::new("env", &image, read_variables(&member.value));
+        let container = ContainerSpec::new(Host::Env, &image, read_variables(&member.value));
         // A template may add variables.
         let configured =
             ContainerSpec { site: Some(member.name_span), is_partial: true, ..container }.parts();
@@ -83,7 +84,7 @@ fn image_reference<'a>(node: &'a Node<'_>) -> Cow<'a, str> {
 /// Reads a `configurationOverrides` map, which uses Kafka keys instead of variable names.
 fn read_overrides<'a>(image: &str, node: &'a Node<'_>) -> Option<Part<'a>> {
     let image = Image::identify(image, &[])?;
-    let mut part = Part::new("env", Some(image.reader)).with_external_settings();
+    let mut part = Part::new(Host::Env, Some(image.reader)).with_external_settings();
     for member in node.members() {
         part.add_member(member);
     }

@@ -13,7 +13,10 @@ mod workload;
 use std::borrow::Cow;
 
 use super::{Part, env_var::ContainerEnv};
-use crate::{base::source::Span, input::syntax::variables::EnvVar};
+use crate::{
+    base::source::Span,
+    input::{document::Host, syntax::variables::EnvVar},
+};
 
 pub(super) use generic::{OVERRIDES, find_environments};
 pub(super) use spec::ContainerSpec;
@@ -43,5 +46,5 @@ pub(crate) fn variables<'a>(image: &str, all: &'a [Variable<'_>]) -> (Vec<Part<'
     let variables = all.iter().map(|variable| {
         EnvVar::new(variable.name, variable.name_span, Some(&variable.value), variable.value_span)
     });
-    (ContainerSpec::new("env", image, ContainerEnv::of(variables)).parts(), whole)
+    (ContainerSpec::new(Host::Env, image, ContainerEnv::of(variables)).parts(), whole)
 }

@@ -20,7 +20,7 @@ use crate::{
             mounts::is_application_file,
             resources::overridden_keys,
         },
-        document::{ClientKind, FrameworkSetting, Gap, GapKind, UNKNOWN},
+        document::{ClientKind, FrameworkSetting, Gap, GapKind, Host, UNKNOWN},
         syntax::{
             properties,
             tree::is_properties,
@@ -47,9 +47,8 @@ const SHARED_CONFIG: &str = "/mnt/shared/config";
 ///
 /// Compose services, Kubernetes workloads and environment files are all reduced to this type, so that the
 /// behaviour of images is implemented once.
-#[derive(Default)]
 pub(crate) struct ContainerSpec {
-    pub(crate) source_kind: &'static str,
+    pub(crate) host: Host,
     pub(crate) workload: Option<Workload>,
     pub(crate) site: Option<Span>,
     pub(crate) image: String,
@@ -73,8 +72,26 @@ pub(crate) struct ContainerSpec {
 }
 
 impl ContainerSpec {
-    pub(crate) fn new(source_kind: &'static str, image: &str, environment: ContainerEnv) -> Self {
-        Self { source_kind, image: image.to_owned(), environment, ..Self::default() }
+    pub(crate) fn new(host: Host, image: &str, environment: ContainerEnv) -> Self {
+        Self {
+            host,
+            image: image.to_owned(),
+            environment,
+            workload: None,
+            site: None,
+            base_image: None,
+            dockerfile: String::new(),
+            build: Vec::new(),
+            module: None,
+            command: String::new(),
+            volumes: String::new(),
+            mounted: Vec::new(),
+            unread_mounts: Vec::new(),
+            replicas: None,
+            is_partial: false,
+            depends_on: Vec::new(),
+            problems: Vec::new(),
+        }
     }
 
     /// Returns the worker or broker that the image runs, and any application that reads the variables
@@ -323,7 +340,7 @@ impl ContainerSpec {
             depends_on: self.depends_on.clone(),
             client_problems: self.problems.clone(),
             gaps: unread.map(gap).collect(),
-            ..Part::new(self.source_kind, Some(reader))
+            ..Part::new(self.host, Some(reader))
         };
         part.metadata.is_completed = self.is_partial || environment.is_open();
 

@@ -4,14 +4,14 @@ use std::collections::HashMap;
 
 use super::spec::ContainerSpec;
 use crate::input::{
-    client::{Host, UnreadSource, Workload},
+    client::{UnreadSource, Workload},
     deployments::container::{
         ModuleLink, Neighbours, Part,
         env_var::{ContainerEnv, EnvLayer},
         mounts::mounted_files,
         resources::{ResourceRef, containers, pod_items, pod_specs},
     },
-    document::UNKNOWN,
+    document::{Host, UNKNOWN},
     syntax::{tree::Node, variables::EnvVar},
 };
 
@@ -56,7 +56,7 @@ pub(in crate::input::deployments::container) fn read_workload<'a>(
             replicas: root.get("spec").and_then(|spec| spec.get("replicas")?.text()?.parse().ok()),
             // A container without an image is a patch.
             is_partial: image.is_empty(),
-            ..ContainerSpec::new(Host::Kubernetes.name(), image, environment)
+            ..ContainerSpec::new(Host::Kubernetes, image, environment)
         };
 
         if specs.len() >= ordinary {

@@ -19,8 +19,7 @@ use crate::{
         version::{Version, VersionSet, releases},
     },
     input::{
-        client::Host,
-        document::{ClientKind, DeclaredReleases, FrameworkSetting, SyntaxKind},
+        document::{ClientKind, DeclaredReleases, FrameworkSetting, Host, SyntaxKind},
         syntax::tree::Node,
     },
 };
@@ -117,7 +116,7 @@ fn read_config<'a>(
     reserved: &ReservedKeys,
     fields: &Fields,
 ) -> Part<'a> {
-    let mut part = Part::new(Host::Strimzi.name(), reader);
+    let mut part = Part::new(Host::Strimzi, reader);
     let text = |node: &'a Node<'_>| node.text().map(str::trim);
     for member in spec.get("config").into_iter().flat_map(Node::members) {
         // A connector takes its name from the resource.
@@ -186,7 +185,7 @@ fn read_bridge<'a>(root: &Node<'_>, spec: &'a Node<'_>, defines_resources: bool)
     let read_client = |(name, reader, reserved): (&str, ClientKind, ReservedKeys)| {
         let client = spec.get(name);
         let mut part = client.map_or_else(
-            || Part::new(Host::Strimzi.name(), Some(reader)),
+            || Part::new(Host::Strimzi, Some(reader)),
             |client| read_config(Some(reader), client, &reserved, &[]),
         );
 

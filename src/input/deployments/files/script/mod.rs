@@ -15,7 +15,7 @@ use crate::{
     base::source::{Source, Span},
     input::{
         deployments::container::{Contents, Deployment, Part, connectors},
-        document::{Gap, GapKind, Limit, MAX_OFFSET, Syntax},
+        document::{Gap, GapKind, Host, Limit, MAX_OFFSET, Syntax},
         syntax::{
             json,
             tree::{Content, Member, Node},
@@ -51,8 +51,7 @@ pub(crate) fn read(source: &Source) -> Option<Deployment> {
     let mut parts = Vec::new();
     for (root, body) in &roots {
         for connector in connectors(root).into_iter().flatten() {
-            let mut part =
-                connector.with_source_kind("script").mask_templated_values(&script, &body.expansions);
+            let mut part = connector.with_host(Host::Script).mask_templated_values(&script, &body.expansions);
             if body.may_add_json_members() {
                 part = part.with_unseen_settings("a shell variable adds settings");
             }

@@ -9,7 +9,7 @@ use crate::{
             Contents, Deployment, Neighbours, Part, ResourceRef, application_maps, find_clients,
             find_clients_with_neighbours, read_top_level_keys,
         },
-        document::{ClientKind, Gap, MAX_OFFSET, Syntax, unparsed_document},
+        document::{ClientKind, Gap, Host, MAX_OFFSET, Syntax, unparsed_document},
         syntax::{
             env,
             tree::MergeTags,
@@ -91,7 +91,7 @@ fn find_parts<'a>(
 
     if parsed.first_error.is_some() && !parts.iter().any(Part::is_known_client) && is_kafka_deployment(text) {
         // The syntax error may hide every client, so add one to report the error on.
-        parts.insert(0, Part::new("yaml", Some(ClientKind::Clients)).with_external_settings());
+        parts.insert(0, Part::new(Host::Yaml, Some(ClientKind::Clients)).with_external_settings());
     }
     parts
 }

@@ -9,7 +9,7 @@ use crate::{
     base::{source::file_name, vfs::FileKind},
     input::{
         assembly::Files,
-        client::Host,
+        document::Host,
         frameworks::{
             application::{
                 detect,
