@@ -5,37 +5,20 @@ use super::template::Template;
 use crate::{
     base::{sort::sorted_unique, version::Family},
     input::{
-        client::{self, Client, Explicit, LayeredClient, UnreadSource},
+        client::{self, Client, Explicit, LayeredClient},
         document::Because,
     },
     kafka::{KeyId, Role, Value, family::keys::sarama, key},
-    model::effective::{Acknowledged, Certainty, Effective, Guarantees, Reason, Refusal, SetBy, Setting},
+    model::{
+        effective::{Acknowledged, Certainty, Effective, Guarantees, Reason, Refusal, SetBy, Setting},
+        resolve::answer_scope::AnswerScope,
+    },
 };
 
 /// The keys that can turn idempotence on.
 const ENABLE_IDEMPOTENCE: [KeyId; 2] = [key::ENABLE_IDEMPOTENCE, key::TRANSACTIONAL_ID];
 
 const TEMPLATE: &str = "a template decides which lines apply";
-
-/// The unread sources that an answer takes into account.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum AnswerScope {
-    Proved,
-    /// Sources outside the repository are taken to set nothing.
-    AsWritten,
-    /// Overrides are left out too.
-    WithoutOverrides,
-}
-
-impl AnswerScope {
-    pub(super) fn includes(self, source: &UnreadSource) -> bool {
-        match self {
-            Self::Proved => true,
-            Self::AsWritten => !source.is_outside,
-            Self::WithoutOverrides => !source.is_outside && !source.is_override,
-        }
-    }
-}
 
 /// Marks the values, failures and guarantees that depend on an optional transactional id as uncertain.
 /// `without` is the same client resolved without the id.

@@ -1,5 +1,6 @@
 //! A client resolved on one release, with the source locations of its values.
 
+use super::answer_scope::AnswerScope;
 use crate::{
     base::version::Version,
     input::client::{self, Client, ClientEntry, Explicit, LayerOrigin},
@@ -21,6 +22,8 @@ pub(crate) struct ResolvedClient<'a> {
     /// The entries for this client that its framework ignores.
     pub(crate) ignored: Vec<Ignored>,
     pub(crate) effective: Effective<'a>,
+    /// The unread sources that its answers allow for. `None` if only its known settings were resolved.
+    pub(super) scope: Option<AnswerScope>,
 }
 
 impl<'a> ResolvedClient<'a> {

@@ -1,8 +1,8 @@
 //! The configuration of a client or a framework, which can be resolved on any release.
 
 use super::{
-    blanks, caveats,
-    certainty::{self, AnswerScope},
+    answer_scope::AnswerScope,
+    blanks, caveats, certainty,
     client::ResolvedClient,
     fragment::{Fragment, is_complete},
     settings::ClientSettings,
@@ -180,6 +180,7 @@ impl<'a> ClientConfig<'a> {
             inner,
             ignored,
             effective: self.with_startup_failure(effective),
+            scope: None,
         };
         let Some(framework) = &self.framework else {
             let effective = self.settings.resolve_known_settings(version, self.complete);
@@ -221,6 +222,7 @@ impl<'a> ClientConfig<'a> {
 
     fn mark_uncertain_values(&self, resolved: &mut ResolvedClient<'_>) {
         let configured = resolved.configured;
+        resolved.scope = Some(self.scope);
         blanks::apply_deployed_values(resolved, self.complete);
 
         if resolved.effective.value(key::TRANSACTIONAL_ID) == Some(&Value::Unknown)

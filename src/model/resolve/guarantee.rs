@@ -8,8 +8,9 @@ use crate::{
         document::Because,
     },
     kafka::{DeliveryGuarantee, KeyId, Value, family::property, key, rules_out_idempotence},
-    model::effective::{
-        Acknowledged, Certainty, Effective, Reads, SetBy, Setting, StartupVerdict, ValueOrigin,
+    model::{
+        effective::{Acknowledged, Certainty, Effective, Reads, SetBy, Setting, StartupVerdict, ValueOrigin},
+        resolve::answer_scope::AnswerScope,
     },
 };
 
@@ -185,8 +186,10 @@ impl ResolvedClient<'_> {
     /// Returns the overrides that may reach this client and pass a test.
     pub(crate) fn overrides_where(&self, decides: impl Fn(&Override) -> bool) -> Vec<&Override> {
         let Some(client) = self.configured.layered() else { return Vec::new() };
-        let is_in_scope = |line: &&Override| self.effective.open_reasons.contains(&line.reason.as_str());
-        client.overrides.iter().filter(is_in_scope).filter(|line| decides(line)).collect()
+        if matches!(self.scope, None | Some(AnswerScope::WithoutOverrides)) {
+            return Vec::new();
+        }
+        client.overrides.iter().filter(|line| decides(line)).collect()
     }
 
     /// Whether this client handles the application's records, rather than a framework's internal state.
@@ -196,10 +199,7 @@ impl ResolvedClient<'_> {
 
     /// Whether an open layer counts for this client's answers. An outside source does not count for the written ones.
     pub(crate) fn is_limited_by(&self, layer: &ClientLayer) -> bool {
-        layer
-            .open
-            .as_ref()
-            .is_some_and(|source| self.effective.open_reasons.contains(&source.reason.as_str()))
+        self.scope.zip(layer.open.as_ref()).is_some_and(|(scope, source)| scope.includes(source))
     }
 
     /// Builds a `GuaranteeStatus` that cites the setting `key` as its reason.

@@ -8,6 +8,7 @@
 //! Commands read only the result. They never inspect open layers themselves, so they cannot disagree about a
 //! guarantee. `ClientConfig::as_written` gives the second answer, in which outside sources set nothing.
 
+mod answer_scope;
 mod blanks;
 mod caveats;
 mod certainty;
