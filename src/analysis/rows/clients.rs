@@ -17,7 +17,8 @@ use crate::{
     },
     input::{
         client::{
-            Client, ConstructionCall, DeclaredClient, EvidenceLevel, Listener, describe_declared_environments,
+            Client, ConstructionCall, DeclaredClient, EvidenceLevel, Listener, UnreadSource,
+            describe_declared_environments,
         },
         document::ClientIdentity,
         layout::is_source_code,
@@ -97,8 +98,7 @@ pub(crate) struct ListedClient {
     /// The guarantees of the environments that were merged into this entry. Their answers are the same as this
     /// entry's, but other lines may decide them.
     pub(crate) merged_guarantees: Vec<ListedGuarantee>,
-    /// The reasons of the sources outside the repository that may change the client.
-    pub(crate) outside_sources: Vec<String>,
+    pub(crate) outside_sources: Vec<OutsideSource>,
     pub(crate) placeholder_defaults: Vec<PlaceholderDefault>,
     pub(crate) project_facts: ProjectFacts,
     /// The files and environments that a `[[properties]]` block gives the client.
@@ -115,6 +115,20 @@ pub(crate) struct ListedClient {
     pub(crate) transaction_timeout: Option<i64>,
     /// The reason why the client's guarantees could not be determined, if any.
     pub(crate) unread: Option<String>,
+}
+
+/// A source outside the repository that may change a client.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct OutsideSource {
+    pub(crate) reason: String,
+    /// The part of the reason that names the source.
+    pub(crate) cause: String,
+}
+
+impl From<&UnreadSource> for OutsideSource {
+    fn from(UnreadSource { reason, cause, .. }: &UnreadSource) -> Self {
+        Self { reason: reason.clone(), cause: cause.as_ref().unwrap_or(reason).clone() }
+    }
 }
 
 /// A setting whose value is the default of a placeholder.
@@ -226,6 +240,10 @@ impl ListedClient {
     /// Whether the client is known only from a container's variables, without the module that it runs.
     pub(crate) fn is_unlinked_container(&self) -> bool {
         self.workload.is_some() && !self.is_deployment
+    }
+
+    pub(crate) fn outside_reasons(&self) -> Vec<&str> {
+        self.outside_sources.iter().map(|source| &*source.reason).collect()
     }
 
     /// Whether the client is certain to fail to start on all of its releases.

@@ -101,7 +101,7 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
         other.settings.retain(|setting| !call.settings.contains(setting));
         call.settings.append(&mut other.settings);
     }
-    other.outside_sources.retain(|reason| !client.outside_sources.contains(reason));
+    other.outside_sources.retain(|source| !client.outside_sources.contains(source));
     client.outside_sources.append(&mut other.outside_sources);
     for (cell, other_cell) in client.guarantees.iter_mut().zip(other.guarantees) {
         cell.merge(other_cell, scope);

@@ -243,7 +243,7 @@ impl<'a> ResolvablePart<'a> {
             row.guarantees = DeliveryGuarantee::for_role(role)
                 .map(|guarantee| ListedGuarantee::new(guarantee, config, client, written.as_ref()))
                 .collect();
-            row.outside_sources = sorted_unique(config.outside_sources().map(str::to_owned));
+            row.outside_sources = sorted_unique(config.outside_sources().map(Into::into));
             row.keys.push(self.key(Some(client)));
             row.placeholder_defaults = placeholder_defaults(configured);
             row.declared = configured.layered().and_then(|client| client.declared.clone());

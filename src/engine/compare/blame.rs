@@ -29,10 +29,7 @@ use crate::{
         source::{FileSpan, Span},
         text::{join_and, pluralize},
     },
-    input::{
-        client::describe_declared_environments,
-        document::{Gap, describe_environments},
-    },
+    input::{client::describe_declared_environments, document::describe_environments},
     kafka::{DeliveryGuarantee, Role, key},
     model::resolve::Basis,
 };
@@ -526,8 +523,8 @@ fn describe_doubt(losses: &[Loss<'_>]) -> String {
         );
     }
 
-    let added = now.outside_sources.iter().filter(|reason| !before.outside_sources.contains(reason));
-    let sources = added.map(|reason| Gap::without_consequence(reason)).collect::<Vec<_>>().join("; ");
+    let added = now.outside_sources.iter().filter(|source| !before.outside_sources.contains(source));
+    let sources = added.map(|source| &*source.cause).collect::<Vec<_>>().join("; ");
     let cause = if sources.is_empty() { "an outside source can now override the value" } else { &sources };
     let names = sorted_unique(losses.iter().map(|loss| format!("`{}`", loss.change.guarantee.name())));
     format!(

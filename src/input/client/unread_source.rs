@@ -9,6 +9,8 @@
 pub(crate) struct UnreadSource {
     /// The reason is printed, so it must not quote values.
     pub(crate) reason: String,
+    /// The reason without its consequence, if it names one.
+    pub(crate) cause: Option<String>,
     pub(crate) is_outside: bool,
     /// Whether the source is a line of the project that no reader applies.
     pub(crate) is_override: bool,
@@ -28,6 +30,7 @@ impl UnreadSource {
     pub(crate) fn outside_if(is_outside: bool, reason: impl Into<String>) -> Self {
         Self {
             reason: reason.into(),
+            cause: None,
             is_outside,
             is_override: false,
             is_application_files: false,

@@ -17,6 +17,8 @@ pub(crate) struct Gap {
     /// The human-readable kind shown in the summary, such as `source code`.
     pub(crate) title: &'static str,
     pub(crate) reason: String,
+    /// For an unresolved import, the reason without its consequence.
+    pub(crate) cause: Option<String>,
     /// The releases that the gap applies to, or `None` for all.
     pub(crate) releases: Option<&'static [Version]>,
     /// The role of the unread client, if the gap is about one client and its role is clear.
@@ -43,8 +45,6 @@ impl Gap {
     /// The advice in the reason for every gap that `--render` would remove.
     pub(crate) const RENDER_HINT: &'static str = "pass --render to check the result";
 
-    const CONSEQUENCE: &'static str = ", so Kafka settings may be missing";
-
     /// Creates a gap for an unsupported construct or an unknown value. It does not change the exit status.
     pub(crate) fn new(kind: GapKind, title: &'static str, reason: impl Into<String>) -> Self {
         Self {
@@ -52,6 +52,7 @@ impl Gap {
             kind,
             title,
             reason: reason.into(),
+            cause: None,
             releases: None,
             role: None,
             digest: None,
@@ -77,12 +78,9 @@ impl Gap {
     /// Creates a gap for an import or file that cannot be followed. `problem` completes a sentence that
     /// starts with `subject`.
     pub(crate) fn unresolved_import(subject: &str, problem: &str) -> Self {
-        Self::new(GapKind::IMPORT, "unresolved imports", format!("{subject} {problem}{}", Self::CONSEQUENCE))
-    }
-
-    /// Shortens the reason of an unresolved import to the part that names the source.
-    pub(crate) fn without_consequence(reason: &str) -> &str {
-        reason.strip_suffix(Self::CONSEQUENCE).unwrap_or(reason)
+        let cause = format!("{subject} {problem}");
+        let reason = format!("{cause}, so Kafka settings may be missing");
+        Self { cause: Some(cause), ..Self::new(GapKind::IMPORT, "unresolved imports", reason) }
     }
 
     /// Creates the gap for a template of which only the literal text is read. `condition` ends the reason.
@@ -103,7 +101,7 @@ impl Gap {
 
     /// Ends the reason with what the user can do.
     pub(crate) fn with_step(self, step: &str) -> Self {
-        Self { reason: format!("{}; {step}", self.reason), ..self }
+        Self { reason: format!("{}; {step}", self.reason), cause: None, ..self }
     }
 
     /// Sets the location of the gap.

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     base::version::Version,
-    input::client::{Client, LayeredClient, Override, ParsedFile},
+    input::client::{Client, LayeredClient, Override, ParsedFile, UnreadSource},
     kafka::{Role, Value, key},
     model::{
         classify::{Classification, classify_client_as},
@@ -134,10 +134,10 @@ impl<'a> ClientConfig<'a> {
         Some(Self { scope: AnswerScope::WithoutOverrides, ..self.with_changes(&[], &[], "") })
     }
 
-    /// Returns the reasons of the outside sources, such as a Vault import.
-    pub(crate) fn outside_sources(&self) -> impl Iterator<Item = &'a str> {
+    /// Returns the outside sources, such as a Vault import.
+    pub(crate) fn outside_sources(&self) -> impl Iterator<Item = &'a UnreadSource> {
         let sources = layered_clients(self.client).flat_map(LayeredClient::unread_sources);
-        sources.filter(|source| source.is_outside).map(|source| source.reason.as_str())
+        sources.filter(|source| source.is_outside)
     }
 
     /// Resolves one client of this configuration. Returns `None` if the release has no such client.

@@ -81,7 +81,7 @@ pub(super) fn write(report: &ClientReport, out: &mut dyn Write) -> io::Result<()
             .chain(answers)
             .chain(details.map(Some))
             .chain(written_answers)
-            .chain([Some(client.outside_sources.join("; "))]);
+            .chain([Some(client.outside_reasons().join("; "))]);
         csv.write_record(cells.map(|cell| escape_formula(&cell.unwrap_or_default())))?;
     }
     csv.flush()

@@ -87,7 +87,7 @@ struct ClientJson<'a> {
     /// The guarantees if the outside sources set nothing. They differ from `guarantees` only where that has null.
     as_written: BTreeMap<&'static str, Option<bool>>,
     /// The sources outside the repository that may change the client, such as a Vault import.
-    outside_sources: &'a [String],
+    outside_sources: Vec<&'a str>,
     /// Whether the client is certain to fail to start on one of its releases.
     fails_to_start: bool,
     /// The setting that decides each guarantee.
@@ -163,7 +163,7 @@ impl<'a> ClientJson<'a> {
             group: client.group.as_deref(),
             guarantees: answers.collect(),
             as_written: written_answers.collect(),
-            outside_sources: &client.outside_sources,
+            outside_sources: client.outside_reasons(),
             fails_to_start: !client.failing_on.is_empty(),
             decided_by: causes.collect(),
             not_read: client.unread.as_deref(),

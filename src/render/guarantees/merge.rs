@@ -73,14 +73,9 @@ fn merge_rendered(rows: &mut Vec<ListedClient>) {
 }
 
 fn absorb(row: &mut ListedClient, client: ListedClient) {
-    for (names, mut added) in [
-        (&mut row.profiles, client.profiles),
-        (&mut row.environments, client.environments),
-        (&mut row.outside_sources, client.outside_sources),
-    ] {
-        added.retain(|name| !names.contains(name));
-        names.append(&mut added);
-    }
+    append_missing(&mut row.profiles, client.profiles);
+    append_missing(&mut row.environments, client.environments);
+    append_missing(&mut row.outside_sources, client.outside_sources);
     row.keys.extend(client.keys);
     row.placeholder_defaults.extend(client.placeholder_defaults);
     row.project_facts.merge(client.project_facts);
@@ -108,4 +103,9 @@ fn has_same_cells(a: &ListedClient, b: &ListedClient) -> bool {
 
 fn directory(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(directory, _)| directory)
+}
+
+fn append_missing<T: PartialEq>(items: &mut Vec<T>, mut added: Vec<T>) {
+    added.retain(|item| !items.contains(item));
+    items.append(&mut added);
 }

@@ -20,7 +20,7 @@ use crate::{
         audit::Audit,
         compliance::{PolicyStatus, Standing},
     },
-    input::{client::EvidenceLevel, document::Gap},
+    input::client::EvidenceLevel,
     kafka::{DeliveryGuarantee, KeyId, Role, key, redacted},
 };
 
@@ -239,7 +239,7 @@ impl Row {
     /// Names the outside sources, if the row has an answer that is only written.
     pub(super) fn describe_outside_sources(&self) -> Option<String> {
         let has_written = self.client.guarantees.iter().any(|cell| self.is_only_written(cell.guarantee));
-        let sources = self.client.outside_sources.iter().map(|reason| Gap::without_consequence(reason));
+        let sources = self.client.outside_sources.iter().map(|source| &*source.cause);
         has_written.then(|| format!("as written: {}", sources.collect::<Vec<_>>().join("; ")))
     }
 

@@ -15,7 +15,6 @@ use super::{
 use crate::{
     base::{sort::sorted_unique, source::escaped, stage::production_first, text::and_more},
     engine::check::queries::compliance::PolicyStatus,
-    input::document::Gap,
     kafka::DeliveryGuarantee,
     render::TextStyle,
 };
@@ -135,8 +134,7 @@ fn written_legend(report: &ClientReport) -> Option<String> {
     const MAX_SOURCES: usize = 3;
     let rows = report.shown().filter(|row| row.describe_outside_sources().is_some());
     let sources = sorted_unique(rows.flat_map(|row| &row.client.outside_sources));
-    let named: Vec<_> =
-        sources.iter().take(MAX_SOURCES).map(|reason| escaped(Gap::without_consequence(reason))).collect();
+    let named: Vec<_> = sources.iter().take(MAX_SOURCES).map(|source| escaped(&source.cause)).collect();
     let others = and_more(sources.len() - named.len());
     (!named.is_empty()).then(|| format!("{WRITTEN_LEGEND} Here, {}{others}.", named.join("; ")))
 }

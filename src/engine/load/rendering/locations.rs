@@ -293,8 +293,9 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
         values.forget_lines_in(|name| renders.files.contains_key(name));
     }
 
-    for reason in &mut row.outside_sources {
-        *reason = renders.reword(reason, part);
+    for source in &mut row.outside_sources {
+        source.reason = renders.reword(&source.reason, part);
+        source.cause = renders.reword(&source.cause, part);
     }
     row.release_reason = renders.reword(&row.release_reason, part).into();
     row.unread = row.unread.map(|reason| renders.reword(&reason, part));
