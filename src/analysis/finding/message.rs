@@ -11,17 +11,25 @@ pub struct Message {
     condition: Option<String>,
     statement: Statement,
     /// The rule's statement for a producer that fails to start for another reason, if it has one.
-    if_started: Option<String>,
+    if_started: Option<Statement>,
     qualifiers: Vec<Qualifier>,
 }
 
-/// A rule's text, divided once so that other steps can combine it with another.
+/// A sentence about a finding.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
-struct Statement {
-    /// Whether the text has the form `with SUBJECT, EFFECT`. Otherwise, its first word is the subject.
-    is_premise: bool,
-    subject: String,
-    effect: String,
+pub(crate) struct Statement {
+    pub(crate) text: String,
+    /// The start of `text`, if a rule's template has one that other steps can continue from.
+    pub(crate) opening: Option<Opening>,
+}
+
+/// The words with which a statement starts.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum Opening {
+    /// The statement is `SUBJECT EFFECT`.
+    Subject(String),
+    /// The statement is `with PREMISE, EFFECT`.
+    Premise(String),
 }
 
 /// An addition that says where or when a message holds.
@@ -39,44 +47,52 @@ pub(crate) enum Qualifier {
 }
 
 impl Statement {
-    fn new(text: &str) -> Self {
-        let premise = text.strip_prefix("with ").and_then(|rest| rest.split_once(", "));
-        let (subject, effect) = premise.or_else(|| text.split_once(' ')).unwrap_or((text, ""));
-        Self { is_premise: premise.is_some(), subject: subject.into(), effect: effect.into() }
+    /// Returns the text after the opening.
+    fn effect(&self) -> Option<&str> {
+        match self.opening.as_ref()? {
+            Opening::Subject(subject) => self.text.strip_prefix(&format!("{subject} ")),
+            Opening::Premise(premise) => self.text.strip_prefix(&format!("with {premise}, ")),
+        }
     }
 
-    fn text(&self) -> String {
-        let Self { subject, effect, .. } = self;
-        if self.is_premise {
-            format!("with {subject}, {effect}")
-        } else if effect.is_empty() {
-            subject.clone()
-        } else {
-            format!("{subject} {effect}")
+    fn reword(&mut self, change: impl Fn(&str) -> String) {
+        self.text = change(&self.text);
+        if let Some(Opening::Subject(words) | Opening::Premise(words)) = &mut self.opening {
+            *words = change(words);
         }
+    }
+}
+
+impl From<Statement> for Message {
+    fn from(statement: Statement) -> Self {
+        Self { statement, ..Self::default() }
     }
 }
 
 impl From<&str> for Message {
     fn from(text: &str) -> Self {
-        Self { statement: Statement::new(text), ..Self::default() }
+        Statement { text: text.into(), opening: None }.into()
     }
 }
 
 impl Message {
     /// Adds the statement that [`Self::assume_start`] switches to.
-    pub(crate) fn or_if_started(self, if_started: Option<String>) -> Self {
+    pub(crate) fn or_if_started(self, if_started: Option<Statement>) -> Self {
         Self { if_started, ..self }
     }
 
-    pub(crate) fn if_started(&self) -> Option<&str> {
-        self.if_started.as_deref()
+    pub(crate) const fn statement(&self) -> &Statement {
+        &self.statement
+    }
+
+    pub(crate) const fn if_started(&self) -> Option<&Statement> {
+        self.if_started.as_ref()
     }
 
     /// Words the message for a producer that fails to start, if its rule has such a wording.
     pub(crate) fn assume_start(&mut self) {
-        if let Some(text) = self.if_started.take() {
-            self.statement = Statement::new(&text);
+        if let Some(statement) = self.if_started.take() {
+            self.statement = statement;
             self.assume("the producer starts".into());
         }
     }
@@ -118,13 +134,16 @@ impl Message {
 
     /// Replaces the statement, and keeps what was added to it.
     pub(crate) fn restate(&mut self, change: impl Fn(&str) -> String) {
-        self.statement = Statement::new(&change(&self.statement.text()));
-        self.if_started = self.if_started.as_deref().map(change);
+        for statement in [&mut self.statement].into_iter().chain(&mut self.if_started) {
+            *statement = Statement { text: change(&statement.text), opening: None };
+        }
     }
 
     /// Changes the words of the statement and of its remarks, such as the spelling of a key.
     pub(crate) fn reword(&mut self, change: impl Fn(&str) -> String) {
-        self.restate(&change);
+        for statement in [&mut self.statement].into_iter().chain(&mut self.if_started) {
+            statement.reword(&change);
+        }
         for qualifier in &mut self.qualifiers {
             if let Qualifier::Remark(text) = qualifier {
                 *text = change(text);
@@ -132,22 +151,24 @@ impl Message {
         }
     }
 
-    /// Returns the `key=value` with which the message starts.
-    pub(crate) fn setting(&self) -> Option<&str> {
-        let Statement { is_premise, subject, .. } = &self.statement;
-        (self.condition.is_none() && !is_premise && subject.contains('=')).then_some(subject)
+    /// Returns the `key=value` with which the message starts, and the rest of its statement.
+    pub(crate) fn setting_and_effect(&self) -> Option<(&str, &str)> {
+        match &self.statement.opening {
+            Some(Opening::Subject(subject)) if self.condition.is_none() && subject.contains('=') => {
+                Some((subject, self.statement.effect()?))
+            }
+            _ => None,
+        }
     }
 
-    /// Returns the statement without its subject.
-    pub(crate) fn effect(&self) -> &str {
-        &self.statement.effect
-    }
-
-    /// Returns the words that continue a sentence which ends with `cause`, if that is this message's subject.
+    /// Returns the words that continue a sentence which ends with `cause`, if this message opens with that.
     pub(crate) fn continuation_of(&self, cause: &str) -> Option<String> {
-        let Statement { is_premise, subject, effect } = &self.statement;
-        let link = if *is_premise { ", so " } else { " " };
-        (self.condition.is_none() && subject == cause).then(|| self.qualified(format!("{link}{effect}")))
+        let (opening, link) = match self.statement.opening.as_ref()? {
+            Opening::Subject(subject) => (subject, " "),
+            Opening::Premise(premise) => (premise, ", so "),
+        };
+        let effect = self.statement.effect()?;
+        (self.condition.is_none() && opening == cause).then(|| self.qualified(format!("{link}{effect}")))
     }
 
     fn qualified(&self, mut text: String) -> String {
@@ -174,6 +195,6 @@ impl fmt::Display for Message {
         if let Some(condition) = &self.condition {
             write!(f, "if {condition}, ")?;
         }
-        f.write_str(&self.qualified(self.statement.text()))
+        f.write_str(&self.qualified(self.statement.text.clone()))
     }
 }

@@ -16,7 +16,7 @@ pub(in crate::analysis) use self::reach::{NamesInUse, creating_function, name_in
 pub(crate) use self::{
     advice::{Advice, Clause, Removal},
     clients::{ClientId, ClientKey},
-    message::Qualifier,
+    message::{Opening, Qualifier, Statement},
     policy_facts::PolicyFacts,
     reach::AffectedClients,
     shortfall::{OverridePlace, Shortfall, UnmetRequirement},

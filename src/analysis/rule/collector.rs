@@ -10,7 +10,9 @@ use super::{
     message::Rendered,
 };
 use crate::{
-    analysis::finding::{Advice, Clause, FileId, Finding, InnerClient, Message, Outcome, Severity},
+    analysis::finding::{
+        Advice, Clause, FileId, Finding, InnerClient, Message, Outcome, Severity, Statement,
+    },
     base::{
         sort::group_by_key,
         source::{FileSpan, Span},
@@ -352,9 +354,14 @@ fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered
         let texts: Vec<_> = messages.iter().map(|(releases, texts)| (*releases, field(texts))).collect();
         by_release::merge_texts(texts.iter().map(|(releases, text)| (*releases, text.as_deref())))
     };
+    let first = &messages[0].1.message;
     let message = text(|texts| Some(texts.message.to_string())).unwrap_or_default();
-    finding.message = Message::from(message.as_str())
-        .or_if_started(text(|texts| texts.message.if_started().map(Into::into)));
+    let if_started = text(|texts| Some(texts.message.if_started()?.text.clone())).map(|text| Statement {
+        text,
+        opening: first.if_started().and_then(|statement| statement.opening.clone()),
+    });
+    finding.message = Message::from(Statement { text: message, opening: first.statement().opening.clone() })
+        .or_if_started(if_started);
     finding.label = text(|texts| texts.label.as_deref().map(Into::into)).map(Cow::Owned);
 
     // At this stage, the only clause is the note about a framework's settings.

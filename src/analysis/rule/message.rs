@@ -8,11 +8,14 @@ use super::{
     definition::{Argument, KeyRef, MessagePiece, MessageTemplate, Rule, Variant},
 };
 use crate::{
-    analysis::finding::{Advice, Edit, FileId, Finding, Fix, Message, Related, Removal},
+    analysis::finding::{Advice, Edit, FileId, Finding, Fix, Message, Opening, Related, Removal, Statement},
     base::{source::FileSpan, version::Family},
     input::client::Correction,
     kafka::{KeyId, Value},
 };
+
+/// The start of a template that gives its cause as a premise.
+const PREMISE: &str = "with ";
 
 /// The values that a rule's code supplies for its templates and its fix.
 #[derive(Clone, Default, Debug)]
@@ -93,9 +96,9 @@ impl Rendered {
             .unwrap_or(texts.message)
             .for_variant(details.variant);
         debug_assert!(message.is_some(), "{} has no message for {:?}", rule.id, details.variant);
-        let mut message = message.map_or_default(|text| render(text, details, cx).into_owned());
+        let mut statement = message.map_or_default(|template| render_statement(template, details, cx));
         if let Some(exception) = details.argument(Argument::Exception).filter(|name| !name.is_empty()) {
-            message = format!("{message} ({exception})");
+            statement.text = format!("{} ({exception})", statement.text);
         }
 
         let if_started = texts.message_if_started.and_then(|sentence| sentence.for_variant(details.variant));
@@ -112,8 +115,8 @@ impl Rendered {
         };
 
         Self {
-            message: Message::from(message.as_str())
-                .or_if_started(if_started.map(|text| render(text, details, cx).into())),
+            message: Message::from(statement)
+                .or_if_started(if_started.map(|template| render_statement(template, details, cx))),
             label: render_optional(texts.label, details, cx),
             advice: help.map_or_default(|help| render_advice(help, details, cx)),
             related: Vec::new(),
@@ -136,6 +139,30 @@ impl Rendered {
             ..Finding::new(rule.id, rule.severity, rule.outcome, file)
         }
     }
+}
+
+/// Renders the template of a message. Only the template's own text can end the opening, so no value can move that.
+fn render_statement(
+    template: &[MessagePiece],
+    details: &Details,
+    cx: Option<&ClientContext<'_>>,
+) -> Statement {
+    let render_until = |end: &str| {
+        template.iter().enumerate().find_map(|(index, piece)| {
+            let MessagePiece::Text(text) = piece else { return None };
+            let (last, _) = text.split_once(end)?;
+            Some(render(&template[..index], details, cx).into_owned() + last)
+        })
+    };
+    let premise = match template.first() {
+        Some(MessagePiece::Text(text)) if text.starts_with(PREMISE) => render_until(", "),
+        _ => None,
+    };
+    let opening = match premise {
+        Some(words) => Some(Opening::Premise(words[PREMISE.len()..].into())),
+        None => render_until(" ").map(Opening::Subject),
+    };
+    Statement { text: render(template, details, cx).into_owned(), opening }
 }
 
 fn render_advice(help: &[MessagePiece], details: &Details, cx: Option<&ClientContext<'_>>) -> Advice {

@@ -3,7 +3,7 @@
 use super::{action::Ground, downgrade_reason::DowngradeReason};
 use crate::{
     analysis::{
-        finding::{Advice, Clause, Finding, Message, Outcome, Severity},
+        finding::{Advice, Clause, Finding, Message, Opening, Outcome, Severity, Statement},
         rule::definition::PolicyFlag,
     },
     base::{
@@ -75,18 +75,20 @@ impl Finding {
     /// Adds to the message that the release `other` has the problem `instead`.
     fn compare_with_release(&mut self, other: Version, instead: &Message) {
         let affected = text::format_releases(self.releases, VersionSet::ALL);
-        let Some(setting) = instead.setting().filter(|setting| self.message.setting() == Some(setting))
+        let own = self.message.setting_and_effect().map(|(setting, _)| setting);
+        let Some((setting, effect)) =
+            instead.setting_and_effect().filter(|(setting, _)| own == Some(setting))
         else {
             return self.message.restate(|text| format!("on {affected}, {text}; on {other}, {instead}"));
         };
 
-        let effect = instead.effect();
         if self.outcome == Outcome::RefusesToStart && self.label.is_some() {
             // The label and the help give the cause, so the message only compares the results.
             let result = effect.split(": ").next().unwrap_or(effect);
-            self.message = Message::from(
-                format!("{setting} prevents start-up on {affected}; on {other}, it {result}").as_str(),
-            );
+            self.message = Message::from(Statement {
+                text: format!("{setting} prevents start-up on {affected}; on {other}, it {result}"),
+                opening: Some(Opening::Subject(setting.into())),
+            });
         } else {
             self.message.restate(|text| format!("on {affected}, {text}; on {other}, it {effect}"));
         }
