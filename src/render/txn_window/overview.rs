@@ -13,7 +13,7 @@ use super::{
 use crate::{
     analysis::{
         rows::ListedClient,
-        txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},
+        txn_window::{driver::Driver, inputs::InputName, millis::Millis, note::Note, sources::Sources},
     },
     engine::txn_window::{Acceptance, Overview},
     render::{TextStyle, check::escape_markdown, escaped, join_and},
@@ -45,61 +45,40 @@ pub(crate) fn write_text(
         text::write(solution, verbose, style, out)?;
     }
 
-    let unsolved = merge_unsolved(overviews, |overview, out| write_text_body(overview, style, out))?;
-    for (index, (body, titles)) in unsolved.iter().enumerate() {
+    for (index, (window, titles)) in merge_unsolved(overviews).into_iter().enumerate() {
         if index + solved.len() > 0 {
             writeln!(out)?;
         }
         for title in titles {
-            writeln!(out, "{}", escaped(title))?;
+            writeln!(out, "{}", escaped(&title))?;
         }
-        out.write_all(body)?;
+        window.write_text(style, out)?;
     }
     Ok(())
 }
 
 /// Whether a list shows the windows of two clients as one.
 pub(crate) fn are_merged(first: &Overview, second: &Overview) -> bool {
-    let text = |overview| {
-        let mut body = Vec::new();
-        write_text_body(overview, TextStyle::default(), &mut body).ok().map(|()| body)
-    };
-
     match (&first.solution, &second.solution) {
         (Some(first), Some(second)) => merge_equal_windows([first, second], false).len() == 1,
-        (None, None) => text(first) == text(second),
+        (None, None) => UnsolvedWindow::of(first) == UnsolvedWindow::of(second),
         _ => false,
     }
 }
 
-/// Renders the overviews that have no solution, and returns each distinct text with the titles of its clients.
-fn merge_unsolved(
-    overviews: &[Overview],
-    write: impl Fn(&Overview, &mut dyn Write) -> io::Result<()>,
-) -> io::Result<Vec<(Vec<u8>, Vec<String>)>> {
-    let mut distinct: Vec<(Vec<u8>, Vec<String>)> = Vec::new();
+/// Returns each distinct window without a solution, with the titles of its clients.
+fn merge_unsolved(overviews: &[Overview]) -> Vec<(UnsolvedWindow<'_>, Vec<String>)> {
+    let mut distinct: Vec<(UnsolvedWindow<'_>, Vec<String>)> = Vec::new();
     for overview in overviews.iter().filter(|overview| overview.solution.is_none()) {
-        let mut body = Vec::new();
-        write(overview, &mut body)?;
-        match distinct.iter_mut().find(|(earlier_body, _)| *earlier_body == body) {
-            Some((_, titles)) if titles.contains(&title(&overview.client)) => {}
-            Some((_, titles)) => titles.push(title(&overview.client)),
-            None => distinct.push((body, vec![title(&overview.client)])),
+        let window = UnsolvedWindow::of(overview);
+        let title = title(&overview.client);
+        match distinct.iter_mut().find(|(earlier, _)| *earlier == window) {
+            Some((_, titles)) if titles.contains(&title) => {}
+            Some((_, titles)) => titles.push(title),
+            None => distinct.push((window, vec![title])),
         }
     }
-    Ok(distinct)
-}
-
-fn write_text_body(overview: &Overview, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
-    let mut page = Page::new(style, out);
-    page.write_unit_warnings(&overview.notes)?;
-    page.write_summary(&summary_rows(overview))?;
-    let escape = |Statement(name, figure, text)| Statement(name, figure, escaped(&text).into_owned());
-    page.write_statements(&detail_rows(overview).into_iter().map(escape).collect::<Vec<_>>())?;
-    if let Some(missing) = missing_inputs_hint(overview) {
-        page.fill("  ", "  ", &missing, Style::new().dimmed())?;
-    }
-    page.write_other_notes(&overview.notes)
+    distinct
 }
 
 pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io::Result<()> {
@@ -112,23 +91,55 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
         markdown::write(&solution, out)?;
         writeln!(out)?;
     }
-    for (body, titles) in merge_unsolved(overviews, write_markdown_body)? {
+    for (window, titles) in merge_unsolved(overviews) {
         writeln!(out, "## {}\n", escape_markdown(&titles.join("; ")))?;
-        out.write_all(&body)?;
+        window.write_markdown(out)?;
     }
     Ok(())
 }
 
-fn write_markdown_body(overview: &Overview, out: &mut dyn Write) -> io::Result<()> {
-    write_summary(&overview.notes, &summary_rows(overview), out)?;
-    let row = |Statement(name, figure, text)| vec![name.to_owned(), figure, escape_markdown(&text)];
-    let rows: Vec<_> = detail_rows(overview).into_iter().map(row).collect();
-    write_table(&["", "value", "meaning"].map(str::to_owned), &rows, out)?;
-    if let Some(missing) = missing_inputs_hint(overview) {
-        writeln!(out, "- {missing}")?;
+/// The facts that a list shows of a window without a solution. Clients with equal ones share an entry.
+#[derive(PartialEq)]
+struct UnsolvedWindow<'a> {
+    summary: Vec<SummaryRow>,
+    details: Vec<Statement>,
+    missing_inputs: Option<String>,
+    notes: &'a [Note],
+}
+
+impl<'a> UnsolvedWindow<'a> {
+    fn of(overview: &'a Overview) -> Self {
+        Self {
+            summary: summary_rows(overview),
+            details: detail_rows(overview),
+            missing_inputs: missing_inputs_hint(overview),
+            notes: &overview.notes,
+        }
     }
-    write_notes(&overview.notes, out)?;
-    writeln!(out)
+
+    fn write_text(self, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
+        let mut page = Page::new(style, out);
+        page.write_unit_warnings(self.notes)?;
+        page.write_summary(&self.summary)?;
+        let escape = |Statement(name, figure, text)| Statement(name, figure, escaped(&text).into_owned());
+        page.write_statements(&self.details.into_iter().map(escape).collect::<Vec<_>>())?;
+        if let Some(missing) = &self.missing_inputs {
+            page.fill("  ", "  ", missing, Style::new().dimmed())?;
+        }
+        page.write_other_notes(self.notes)
+    }
+
+    fn write_markdown(self, out: &mut dyn Write) -> io::Result<()> {
+        write_summary(self.notes, &self.summary, out)?;
+        let row = |Statement(name, figure, text)| vec![name.to_owned(), figure, escape_markdown(&text)];
+        let rows: Vec<_> = self.details.into_iter().map(row).collect();
+        write_table(&["", "value", "meaning"].map(str::to_owned), &rows, out)?;
+        if let Some(missing) = self.missing_inputs {
+            writeln!(out, "- {missing}")?;
+        }
+        write_notes(self.notes, out)?;
+        writeln!(out)
+    }
 }
 
 /// Returns the summary rows: the current timeout and, if enough inputs are known, the window and the critical

@@ -23,6 +23,7 @@ use crate::{
 };
 
 /// One row of the summary: a result, an optional verdict and the reason.
+#[derive(PartialEq)]
 pub(super) struct SummaryRow {
     pub(super) statement: String,
     pub(super) verdict: Option<(String, AnsiColor)>,

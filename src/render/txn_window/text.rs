@@ -103,6 +103,7 @@ pub(crate) fn write_without_interval(
 }
 
 /// A row of the report: a name, a formatted value and an explanation.
+#[derive(PartialEq)]
 pub(super) struct Statement(pub &'static str, pub String, pub String);
 
 /// Returns rows that describe the effects of the advised timeout, or of the current one if there is no
