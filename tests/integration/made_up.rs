@@ -25,7 +25,7 @@ pub(crate) fn file(source: Source, releases: VersionSet) -> ReportedFile {
     let mut file = real_report().files[FileId(0)].clone();
     file.parsed = read(source).into();
     file.role_because = String::new();
-    file.clients = releases;
+    file.releases = releases;
     file.client_because = "".into();
     file
 }
@@ -38,7 +38,7 @@ pub(crate) fn finding(rule: &'static str, at: Option<FileSpan>) -> Finding {
         finding.outcome = Outcome::Hygiene;
         finding.at = at;
         finding.keys.clear();
-        finding.clients = VersionSet::ALL;
+        finding.releases = VersionSet::ALL;
         finding.message = "".into();
         finding.label = None;
         finding.set_help(None);

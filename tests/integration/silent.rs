@@ -45,7 +45,7 @@ fn correct_files_have_no_warnings_or_errors() {
                     "{name}, {}: {} on {}: {}",
                     classification.kind.name(),
                     finding.rule,
-                    finding.clients,
+                    finding.releases,
                     finding.message
                 )
                 .expect("a String takes every write");

@@ -96,7 +96,7 @@ pub(crate) fn report_with_line_offset(lines: usize) -> Report {
         }),
         finding("missing-bootstrap", Severity::Error, 1, None, &["bootstrap.servers"]),
         changed(finding("lost-line-end", Severity::Info, 2, Some(latin), &[]), |finding| {
-            finding.clients = VersionSet::one(release!("3.9.1"));
+            finding.releases = VersionSet::one(release!("3.9.1"));
         }),
     ];
     report.suppressed = vec![
@@ -127,7 +127,7 @@ fn finding(
         finding.outcome = Outcome::WeakerGuarantee;
         finding.file = FileId(file);
         finding.keys = keys.iter().map(|&key| key.to_owned()).collect();
-        finding.clients = releases!("3.0.0"..);
+        finding.releases = releases!("3.0.0"..);
         finding.message = "acks=1 silently disables idempotence".into();
     })
 }

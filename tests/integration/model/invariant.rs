@@ -128,9 +128,12 @@ fn findings(file_system: Arc<dyn FileSystem>, mut scope: Scope, working_dir: &Pa
     scope.overrides.profiles = Some(vec!["prod".into()]);
     let run = Check { scope, ..Check::default() }.run_in(file_system, &mut NoNotices).unwrap();
     assert!(!run.incomplete);
-    let describe = |Finding { file, at, rule, severity, clients, message, .. }: &Finding| {
+    let describe = |Finding { file, at, rule, severity, releases, message, .. }: &Finding| {
         let span = at.as_ref().map(|at| at.span);
-        format!("{} {span:?} {rule} {severity:?} {clients} {message}", run.report.file(*file).source().name())
+        format!(
+            "{} {span:?} {rule} {severity:?} {releases} {message}",
+            run.report.file(*file).source().name()
+        )
     };
     run.report.findings.iter().map(describe).collect()
 }

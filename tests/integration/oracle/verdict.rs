@@ -136,7 +136,7 @@ fn only_silently_non_idempotent_producers_get_exactly_one_warning() {
         let range = format!("{}..{}", real.releases[0], real.releases.last().unwrap());
         let findings = real.findings("producer.properties", &format_properties(&real.scenario), &range);
         for release in &real.releases {
-            let matching: Vec<_> = findings.iter().filter(|one| one.clients.contains(*release)).collect();
+            let matching: Vec<_> = findings.iter().filter(|one| one.releases.contains(*release)).collect();
             assert_eq!(
                 matching.len(),
                 usize::from(real.is_silently_non_idempotent()),
@@ -321,12 +321,12 @@ fn a_producer_that_fails_to_start_is_never_silently_weaker() {
         let findings =
             if releases.is_empty() { Vec::new() } else { real.findings(Some(&releases.join(","))) };
         let failures = findings.iter().filter(|finding| is_failure(finding));
-        let failing = failures.map(|failure| failure.clients).fold(VersionSet::NONE, VersionSet::union);
+        let failing = failures.map(|failure| failure.releases).fold(VersionSet::NONE, VersionSet::union);
         // Other failures depend on the environment, such as a class that the harness lacks.
         assert!(!real.is_in_matrix || failing.len() == releases.len(), "{}: {findings:?}", real.scenario);
         for weaker in findings.iter().filter(|finding| finding.outcome == Outcome::WeakerGuarantee) {
             let is_wrong = real.is_in_matrix || weaker.message.to_string().contains("silently");
-            assert!(!(is_wrong && weaker.clients.overlaps(failing)), "{}: {weaker:?}", real.scenario);
+            assert!(!(is_wrong && weaker.releases.overlaps(failing)), "{}: {weaker:?}", real.scenario);
         }
         failing.len()
     });
@@ -355,7 +355,7 @@ fn without_a_release_a_failure_is_an_error_only_if_every_plausible_release_fails
                 // Only a failure that depends on the environment or on code may be less than an error.
                 let on_each = real.findings(Some(&PLAUSIBLE.join(",")));
                 let failing =
-                    on_each.iter().filter(|finding| is_failure(finding)).map(|finding| finding.clients);
+                    on_each.iter().filter(|finding| is_failure(finding)).map(|finding| finding.releases);
                 let failing = failing.fold(VersionSet::NONE, VersionSet::union);
                 assert!(!real.is_in_matrix && failing.len() < PLAUSIBLE.len(), "{scenario}: {findings:?}");
             }
@@ -463,7 +463,7 @@ fn streams_is_warned_exactly_if_its_producer_times_out_before_the_commit() {
             let expires =
                 timeout.zip(interval).is_some_and(|(timeout, interval)| (1..interval).contains(&timeout));
             for release in releases.iter().filter(|release| *release >= Version::parse("0.11.0.0").unwrap()) {
-                let is_warned = warning.is_some_and(|warning| warning.clients.contains(release));
+                let is_warned = warning.is_some_and(|warning| warning.releases.contains(release));
                 assert_eq!(is_warned, is_exactly_once && expires, "{release}: {}", line.setup);
                 warnings += usize::from(is_warned);
             }

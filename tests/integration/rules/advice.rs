@@ -57,7 +57,8 @@ fn any_two_rules_about_a_key_can_be_satisfied_together() {
         for one in triggers {
             for other in triggers.iter().filter(|other| other.rule.id != one.rule.id) {
                 let role = if other.rule.roles.contains(&one.role) { one.role } else { other.role };
-                let Some(client) = one.rule.clients.intersection(other.rule.clients).newest() else {
+                let Some(client) = one.rule.java_releases.intersection(other.rule.java_releases).newest()
+                else {
                     continue;
                 };
                 if !one.rule.roles.contains(&role) {

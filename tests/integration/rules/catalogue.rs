@@ -60,7 +60,9 @@ fn rule_keys_exist_with_the_right_type_on_every_applicable_release() {
             let may_be_absent =
                 test.differs.is_some() || test.written == Some(false) && test.equals.is_none();
             for client in applicable_clients(rule) {
-                for version in rule.clients.iter().filter(|version| Layout::of(client, *version).is_some()) {
+                for version in
+                    rule.java_releases.iter().filter(|version| Layout::of(client, *version).is_some())
+                {
                     match key.definition(client, version) {
                         None if may_be_absent => {}
                         None => {
@@ -100,7 +102,7 @@ fn release_bounds_have_examples_on_both_sides() {
         let has = |examples: &[RuleExample], version: Version| {
             examples.iter().any(|example| example.client.unwrap_or(Version::NEWEST) == version)
         };
-        for (first, last) in rule.clients.runs() {
+        for (first, last) in rule.java_releases.runs() {
             let (before, after) = (first.index().unwrap_or(0), last.index().unwrap_or(0) + 1);
             if before > 0 {
                 let outside = RELEASES[before - 1];

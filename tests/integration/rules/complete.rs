@@ -306,7 +306,7 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
             let refusals = found.iter().filter(|finding| {
                 finding.outcome == Outcome::RefusesToStart
                     && finding.roles.contains(&view.role)
-                    && finding.clients.contains(version)
+                    && finding.releases.contains(version)
             });
             let agrees = match verdict {
                 StartupVerdict::Refuses => {
@@ -319,7 +319,7 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
                 let refusal = effective.construction().refusal;
                 let reported: Vec<_> = found
                     .iter()
-                    .map(|finding| (finding.rule, &finding.roles, finding.clients, &finding.message))
+                    .map(|finding| (finding.rule, &finding.roles, finding.releases, &finding.message))
                     .collect();
                 writeln!(failures, "{} {version} {verdict:?} {refusal:?}\n{text}{reported:#?}\n", view.role)
                     .expect("a String takes every write");
