@@ -27,6 +27,7 @@ use crate::{
         syntax::{tree::Node, yaml},
     },
     kafka::Role,
+    workspace::project::Project,
 };
 
 /// A part or a gap of a file, with a provisional identity. Its names may still be the same as those of another
@@ -201,96 +202,147 @@ fn locate(
         return declared_identity(part, declared);
     }
 
-    let path = files.path(file.parsed.source());
-    let project = &file.task.applied.project;
-    let directory = path.parent().unwrap_or(&path);
-    // Outside a repository, the search for modules ends at the working directory.
-    let mut roots = [&*project.top, &project.here].into_iter();
-    let root = roots.find(|root| root.parent().is_some() && path.starts_with(root));
-    let relative = |path: &Path| {
-        let below = slash_path(root.and_then(|root| path.strip_prefix(root).ok()).unwrap_or(path));
-        if below.is_empty() { ".".to_owned() } else { below }
-    };
-
-    let client = part.layered();
-    let is_in_code = is_source_code(part.source().file_name());
-    let named = match &file.named_modules[..] {
-        [only] if !part.is_part() && !is_in_code => Some(only),
-        _ => None,
-    };
-    let deployed = client.and_then(|client| client.deployment.module.clone()).or_else(|| named.cloned());
-    // If a workload is a service of its own, its container names stay in the names of its clients.
-    let container = client
-        .and_then(|client| client.deployment.workload.as_ref())
-        .filter(|workload| deployed.is_some() || matches!(workload, Workload::Compose { .. }));
-    let environments = match container {
-        Some(container) if deployed.is_some() => vec![container.environment_name()],
-        _ => profile_environments(part),
-    };
-
-    // Find the module. A client in code stays under its source file in every environment.
-    let deployed = if is_in_code { None } else { deployed };
-    let served = served_service(part, &path, files);
-    let module =
-        if served.is_some() { None } else { deployed.clone().or_else(|| owning_module(&path, root, files)) };
-    let configured =
-        project.service_name(&deployed.map_or_else(|| path.clone(), |module| module.join(MAIN_RESOURCES)));
-
-    // Name the client. A framework's client has the same name whether it is listed at a property or at the main class.
-    let mut name = client.and_then(|client| client_name(client, container));
-    let is_from_code =
-        is_in_code && client.is_none_or(|client| client.role.is_some() || client.code.call.is_some());
-    if (is_from_code || active_profiles(part).is_empty()) && (module.is_some() || configured.is_some()) {
-        name = Some(with_file_name(name, &path, module.as_deref()));
-    }
-
-    // Name the service: by `[[service]]`, or else by its module, its workload or its path.
-    let connector = || if is_connector { part.last("name")?.known_value().map(str::to_owned) } else { None };
+    let place = Place::of(part, file, files);
     let workload = || {
-        if let Some((name, _)) = &served {
-            return Some(name.clone());
-        }
-        container
+        let connector =
+            || if is_connector { part.last("name")?.known_value().map(str::to_owned) } else { None };
+        place
+            .container
             .map(|container| container.name().to_owned())
             .or_else(|| resource_name(span?, file, files))
             .or_else(connector)
     };
-    let default_name = || match &module {
-        Some(module) => module_or_directory_name(module, files),
-        None => workload().or_else(|| Some(relative(&path))),
-    };
-
-    let configured = configured.filter(|name| !project.renames_required_service(&path, name, default_name));
-    let (service, location) = if let Some(name) = configured {
-        (Some(name.into()), String::new())
-    } else if let Some(module) = &module {
-        (module_name(module, files), relative(module))
-    } else if let Some(name) = workload().filter(|name| is_literal(name)) {
-        (Some(name), relative(served.as_ref().map_or(directory, |(_, repository)| repository)))
-    } else {
-        (None, relative(&path))
-    };
-
+    let (service, location) = place.service(workload);
     let is_service_named = service.is_some();
-    let service = service.unwrap_or_else(|| match location.rsplit_once('/') {
-        Some((_, directory_name)) if module.is_some() => directory_name.to_owned(),
-        _ => location.clone(),
-    });
+    let client = part.layered();
 
     ClientIdentity {
-        service,
+        service: service.unwrap_or_else(|| place.name_without_service(&location)),
         short_service: None,
         location,
         is_service_named,
         is_declared: false,
-        name,
+        name: place.name_of(part),
         endpoint: client.and_then(LayeredClient::endpoint),
         numbers: Vec::new(),
-        environments,
+        environments: place.environments_of(part),
         container: client.and_then(|client| client.deployment.container.clone()),
-        runs_in: if is_in_code { containers_running(&path, files) } else { Arc::default() },
+        runs_in: if place.is_in_code { containers_running(&place.path, files) } else { Arc::default() },
         rendered: None,
     }
+}
+
+/// The file, module and container that a client belongs to.
+struct Place<'a> {
+    files: &'a Files,
+    project: &'a Project,
+    path: PathBuf,
+    /// The directory at which the search for modules ends.
+    root: Option<&'a Path>,
+    is_in_code: bool,
+    /// The container, unless its workload is a service of its own. Its name then stays in the names of the clients.
+    container: Option<&'a Workload>,
+    /// Whether a deployment runs a known module with these settings.
+    is_deployed: bool,
+    /// The application in a config repository, and that repository's directory.
+    served: Option<(String, PathBuf)>,
+    module: Option<PathBuf>,
+    /// The name that a `[[service]]` gives it.
+    configured: Option<&'a str>,
+}
+
+impl<'a> Place<'a> {
+    fn of(part: &'a Client, file: &'a LoadedFile, files: &'a Files) -> Self {
+        let path = files.path(file.parsed.source());
+        let project = &file.task.applied.project;
+        // Outside a repository, that search ends at the working directory.
+        let root = [&*project.top, &project.here]
+            .into_iter()
+            .find(|root| root.parent().is_some() && path.starts_with(root));
+
+        let is_in_code = is_source_code(part.source().file_name());
+        let deployed = running_module(part, file, is_in_code);
+        let is_deployed = deployed.is_some();
+        let workload = part.layered().and_then(|client| client.deployment.workload.as_ref());
+        let container =
+            workload.filter(|workload| is_deployed || matches!(workload, Workload::Compose { .. }));
+
+        // A client in code stays under its source file in every environment.
+        let deployed = if is_in_code { None } else { deployed };
+        let configured = project.service_name(
+            &deployed.as_ref().map_or_else(|| path.clone(), |module| module.join(MAIN_RESOURCES)),
+        );
+        let served = served_service(part, &path, files);
+        let module =
+            if served.is_some() { None } else { deployed.or_else(|| owning_module(&path, root, files)) };
+        Self { files, project, path, root, is_in_code, container, is_deployed, served, module, configured }
+    }
+
+    fn environments_of(&self, part: &Client) -> Vec<String> {
+        match self.container {
+            Some(container) if self.is_deployed => vec![container.environment_name()],
+            _ => profile_environments(part),
+        }
+    }
+
+    /// Names a client. A framework's client has the same name whether it is listed at a property or at the main class.
+    fn name_of(&self, part: &Client) -> Option<String> {
+        let client = part.layered();
+        let name = client.and_then(|client| client_name(client, self.container));
+        let is_from_code = self.is_in_code
+            && client.is_none_or(|client| client.role.is_some() || client.code.call.is_some());
+        let shares_service = self.module.is_some() || self.configured.is_some();
+        if shares_service && (is_from_code || active_profiles(part).is_empty()) {
+            Some(with_file_name(name, &self.path, self.module.as_deref()))
+        } else {
+            name
+        }
+    }
+
+    /// Returns the name of the service, if it has one, and its location. A `[[service]]` names it, or else its module, its
+    /// config repository or its `workload`.
+    fn service(&self, workload: impl Fn() -> Option<String>) -> (Option<String>, String) {
+        let workload = || self.served.as_ref().map(|(name, _)| name.clone()).or_else(&workload);
+        let default_name = || match &self.module {
+            Some(module) => module_or_directory_name(module, self.files),
+            None => workload().or_else(|| Some(self.relative(&self.path))),
+        };
+
+        if let Some(name) = self.configured
+            && !self.project.renames_required_service(&self.path, name, default_name)
+        {
+            (Some(name.into()), String::new())
+        } else if let Some(module) = &self.module {
+            (module_name(module, self.files), self.relative(module))
+        } else if let Some(name) = workload().filter(|name| is_literal(name)) {
+            let directory = self.path.parent().unwrap_or(&self.path);
+            (Some(name), self.relative(self.served.as_ref().map_or(directory, |(_, repository)| repository)))
+        } else {
+            (None, self.relative(&self.path))
+        }
+    }
+
+    /// Returns the words that stand for a service without a name.
+    fn name_without_service(&self, location: &str) -> String {
+        match location.rsplit_once('/') {
+            Some((_, directory_name)) if self.module.is_some() => directory_name.to_owned(),
+            _ => location.to_owned(),
+        }
+    }
+
+    fn relative(&self, path: &Path) -> String {
+        let below = slash_path(self.root.and_then(|root| path.strip_prefix(root).ok()).unwrap_or(path));
+        if below.is_empty() { ".".to_owned() } else { below }
+    }
+}
+
+/// Returns the module that a deployment runs with a part's settings, or the only one that names its plain file.
+fn running_module(part: &Client, file: &LoadedFile, is_in_code: bool) -> Option<PathBuf> {
+    let named = match &file.named_modules[..] {
+        [only] if !part.is_part() && !is_in_code => Some(only),
+        _ => None,
+    };
+    part.layered().and_then(|client| client.deployment.module.as_ref()).or(named).cloned()
 }
 
 /// Returns the identity of a plain file that is read alone.
