@@ -1,52 +1,26 @@
-//! Enforces the layering of `src`: a module imports only those listed before it, files have no import cycles,
+//! Enforces the layering of `src`: a directory imports only those listed before it, files have no import cycles,
 //! and only `cli` uses clap.
 
 mod import_graph;
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, path::Path};
 
 use import_graph::{Edge, ImportGraph};
 
-/// The modules in dependency order, lowest layer first.
+/// The directories in dependency order. `engine` stands for the files directly in it, and `model/family` is one file.
 const ORDER: &[&str] = &[
-    "base/placeholder",
-    "base/rule_id",
-    "base/sample",
-    "base/sort",
-    "base/stage",
-    "base/spelling",
-    "base/source",
-    "base/line_diff",
-    "base/version",
-    "base/text",
-    "base/vfs",
+    "base",
     "kafka",
     "input/document",
     "input/client",
     "input/assembly",
     "input/layout",
-    "input/declared",
-    "input/properties",
-    "input/container",
-    "input/json",
-    "input/env",
-    "input/yaml",
-    "input/named_values",
-    "input/hocon",
-    "input/script",
-    "input/config_source",
-    "input/quarkus",
-    "input/spring",
-    "input/micronaut",
-    "input/camel",
-    "input/application",
-    "input/librdkafka",
-    "input/flink",
-    "input/vendored",
-    "input/evidence",
+    "input/syntax",
+    "input/deployments",
+    "input/frameworks",
+    "input/search",
     "input/overlays",
     "input/code",
-    "input/log",
     "input/reader",
     "input/ownership",
     "model/classify",
@@ -55,7 +29,7 @@ const ORDER: &[&str] = &[
     "model/framework",
     "model/resolve",
     "analysis/finding",
-    "txn_window",
+    "analysis/txn_window",
     "analysis/rule",
     "analysis/rows",
     "analysis/suppress",
@@ -66,10 +40,19 @@ const ORDER: &[&str] = &[
     "workspace/build_files",
     "workspace/project",
     "workspace/rendering",
-    "engine/lint",
-    "engine/window",
-    "engine/upgrade",
+    "engine",
+    "engine/request",
+    "engine/load",
+    "engine/rules",
     "engine/simulate",
+    "engine/window",
+    "engine/boundary",
+    "engine/pass",
+    "engine/edit",
+    "engine/compare",
+    "engine/check",
+    "engine/upgrade",
+    "engine/txn_window",
     "render",
     "lsp",
     "web",
@@ -77,35 +60,13 @@ const ORDER: &[&str] = &[
 ];
 
 #[test]
-fn modules_import_only_lower_layers() {
-    let rank = |file: &str| ORDER.iter().position(|known| *known == module_of(file));
-    let mut violations = BTreeSet::new();
-    for Edge { from, to, .. } in &ImportGraph::shared().edges {
-        // Skip files that belong to no layer, such as the crate root.
-        let Some(importer_rank) = rank(from) else { continue };
-        if rank(to).is_none_or(|target_rank| target_rank > importer_rank) {
-            violations.insert(format!("{from} imports {to}"));
-        }
-    }
-    assert!(violations.is_empty(), "{violations:#?}");
-}
-
-#[test]
-fn steps_of_a_run_import_only_earlier_steps() {
-    const STEPS: [&str; 9] =
-        ["request", "load", "rules", "window", "boundary", "pass", "edit", "compare", "queries"];
-    let rank = |file: &str| {
-        let (step, _) = if is_window_step(file) {
-            ("window", file)
-        } else {
-            file.strip_prefix("engine/lint/")?.split_once('/')?
-        };
-        Some(STEPS.iter().position(|known| *known == step).expect("every directory is a step"))
-    };
-    let mut edges = ImportGraph::shared().edges.iter();
+fn directories_import_only_earlier_ones() {
+    let edges = ImportGraph::shared().edges.iter();
     let backwards =
-        edges.find(|edge| rank(&edge.from).zip(rank(&edge.to)).is_some_and(|(from, to)| to > from));
-    assert_eq!(backwards, None);
+        edges.filter(|Edge { from, to, .. }| rank_of(to).is_none() || rank_of(to) > rank_of(from));
+    let violations: BTreeSet<_> =
+        backwards.map(|Edge { from, to, .. }| format!("{from} imports {to}")).collect();
+    assert!(violations.is_empty(), "{violations:#?}");
 }
 
 #[test]
@@ -115,27 +76,22 @@ fn files_have_no_import_cycles() {
 }
 
 #[test]
-fn every_module_is_assigned_to_a_layer() {
-    for file in &ImportGraph::shared().files {
-        let module = module_of(file);
-        assert!(
-            matches!(module, "lib" | "main") || module.ends_with("/mod") || ORDER.contains(&module),
-            "{module} has no place in the order"
-        );
+fn the_order_lists_exactly_the_directories_that_exist() {
+    // The other files only declare and re-export modules.
+    let has_code = |file: &&String| file.matches('/').count() > usize::from(file.ends_with("/mod.rs"));
+    for file in source_files().iter().filter(has_code) {
+        assert!(rank_of(file).is_some(), "{file} has no place in the order");
     }
-}
-
-#[test]
-fn every_layer_is_an_existing_module() {
-    let modules: BTreeSet<_> = source_files().iter().map(|file| module_of(file)).collect();
-    let missing: Vec<_> = ORDER.iter().filter(|module| !modules.contains(**module)).collect();
-    assert!(missing.is_empty(), "these modules do not exist: {missing:?}");
+    let used: BTreeSet<_> = source_files().iter().filter_map(|file| rank_of(file)).collect();
+    let missing: Vec<_> =
+        (0..ORDER.len()).filter(|rank| !used.contains(rank)).map(|rank| ORDER[rank]).collect();
+    assert!(missing.is_empty(), "these directories do not exist: {missing:?}");
 }
 
 #[test]
 fn only_the_cli_module_uses_clap() {
     for (file, root) in &ImportGraph::shared().external_uses {
-        assert!(root != "clap" || module_of(file) == "cli", "{file} uses clap");
+        assert!(root != "clap" || file.starts_with("cli/"), "{file} uses clap");
     }
 }
 
@@ -144,19 +100,8 @@ pub(crate) fn source_files() -> &'static BTreeSet<String> {
     &ImportGraph::shared().files
 }
 
-/// Returns the name in [`ORDER`] of the module that contains `file`: `kafka`, or `input/yaml` inside a
-/// directory that only groups modules.
-fn module_of(file: &str) -> &str {
-    if is_window_step(file) {
-        return "engine/lint";
-    }
-    let top = file.split('/').next().unwrap();
-    let is_group = ORDER.iter().any(|module| module.split_once('/').is_some_and(|(group, _)| group == top));
-    let end = file.match_indices('/').nth(usize::from(is_group)).map_or(file.len(), |(at, _)| at);
-    file[..end].trim_end_matches(".rs")
-}
-
-/// Whether a file of `engine/window` is a step of a check. Only its directory `command` may run a whole check.
-fn is_window_step(file: &str) -> bool {
-    file.starts_with("engine/window/") && !file.starts_with("engine/window/command/")
+/// Returns the position in [`ORDER`] of the innermost listed directory that contains `file`.
+fn rank_of(file: &str) -> Option<usize> {
+    let module = Path::new(file.trim_end_matches(".rs"));
+    module.ancestors().find_map(|directory| ORDER.iter().position(|listed| Path::new(listed) == directory))
 }
