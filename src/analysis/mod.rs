@@ -1,4 +1,4 @@
-//! Rules and their results: findings, suppressions, fixes and reports.
+//! Rules and their results: findings, suppressions, fixes and reports. The timeout solver is in `txn_window`.
 
 pub mod finding;
 pub mod fix;

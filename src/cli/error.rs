@@ -13,7 +13,7 @@ use crate::{
 /// An error that aborts a command. It is printed as one line, and the exit status is 2.
 #[derive(Debug, thiserror::Error)]
 pub enum CliError {
-    /// An error from the lint engine.
+    /// An error from the engine.
     #[error(transparent)]
     Lint(#[from] Error),
     /// `init` found an existing configuration file.

@@ -1,4 +1,4 @@
-//! The errors of the lint engine.
+//! The errors of the engine.
 
 use std::{io, path::PathBuf};
 

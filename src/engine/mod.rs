@@ -1,4 +1,13 @@
-//! The implementation of each command, independent of flags and output formats.
+//! The implementation of each command, independent of flags and output formats. Nothing here prints.
+//!
+//! A run has these steps, each in its own directory. `window` uses rules, but a pass checks the windows first.
+//!
+//! ```text
+//! request ──► load ──► rules ──► window ──► boundary ──► pass ──► edit ──► compare
+//! (files)   (clients)           (findings)             (report)  (fixes)  (the hook)
+//! ```
+//!
+//! `check`, `simulate`, `txn_window` and `upgrade` are the commands that run them.
 
 pub(crate) mod boundary;
 pub(crate) mod check;

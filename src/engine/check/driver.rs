@@ -1,7 +1,7 @@
 //! Drives a run of `check`: runs the rules, edits the files, drops the existing findings and builds the result.
 //!
 //! The command line, the language server and the library all reach `Check::run_all_steps`. A build without the `system`
-//! feature has no git and writes no files, so it uses the shorter `run_request` in `check.rs`.
+//! feature has no git and writes no files, so it uses the shorter `run_request` in `entry.rs`.
 
 use std::{collections::HashSet, sync::Arc};
 

@@ -50,7 +50,7 @@
 //! - `base_renders` sets aside the charts that do not render at the base.
 //! - `opt_outs` removes advice that the hook would block, and `restored_names` a step that the base makes needless.
 //! - `release_changes` tells why an untouched line has a new finding.
-//! - `baseline` reads and writes baseline files.
+//! - `baseline` reads and writes baseline files, and `baseline_moves` follows their moved files.
 //! - `review` and `gate_notices` tell a reviewer about new exceptions and a weakened policy, and `value_changes` about the
 //!   effective values that differ. `succession` and `lone_rows` keep out what never ran, and `uncompared_files` names the rest.
 

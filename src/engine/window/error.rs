@@ -11,7 +11,7 @@ use crate::{
 #[derive(Debug, thiserror::Error)]
 #[cfg_attr(not(feature = "system"), allow(unreachable_pub, reason = "the command line's error exposes it"))]
 pub enum SizingError {
-    /// The lint engine failed to load an input.
+    /// The engine failed to load an input.
     #[error(transparent)]
     Lint(#[from] Error),
     /// Inputs are missing or invalid.

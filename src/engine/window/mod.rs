@@ -1,8 +1,8 @@
 //! Derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
 //!
 //! `select` chooses the clients, if there are files. `inputs` builds the queries, and `query` calls the solver.
-//! `verdict` judges their windows, and `plan` finds the edits. These files are step 3 of a check. `command` has what only
-//! `txn-window` and the report need, and may run a whole check.
+//! `verdict` judges their windows, and `plan` finds the edits. These files are step 3 of a check. `engine/txn_window` has
+//! what only `txn-window` and the report need.
 
 mod broker_maximum;
 pub(crate) mod brokers;

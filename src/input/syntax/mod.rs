@@ -1,4 +1,4 @@
-//! The parsers of file formats. They find entries and trees, and know nothing of the clients that those configure.
+//! The parsers of file formats. They find entries and trees, and edit them for fixes.
 
 pub(crate) mod env;
 pub(crate) mod grammar_context;
