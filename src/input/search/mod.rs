@@ -3,7 +3,7 @@
 //! Readers never know every format and library, so a pass must not depend on them. This search uses only words,
 //! brackets and indentation. The engine then compares the signs with the clients that the readers found.
 //!
-//! A file's text goes in, and a list of `Sign`s comes out. Read `search` first: it removes the `comments`, builds the
+//! A file's text goes in, and a list of `Sign`s comes out. Read `whole_file` first: it removes the `comments`, builds the
 //! `outline` of the lines, and runs the searches that apply to the file.
 //!
 //! | Module | Finds |
@@ -40,7 +40,6 @@ mod outline;
 #[cfg(feature = "system")]
 pub(crate) mod replicas;
 mod scope;
-pub(crate) mod search;
 mod settings;
 mod signatures;
 mod tools;
@@ -49,6 +48,7 @@ mod uses;
 #[cfg(feature = "system")]
 pub(crate) mod value_readers;
 mod weak;
+mod whole_file;
 
 #[cfg(all(test, feature = "system"))]
 pub(crate) use self::occurrence::for_each_name;
@@ -61,10 +61,10 @@ pub(crate) use self::{
     names::{guarantee_key, has_client_prefix, has_client_settings, mentions, squash, tuning_key, words},
     outline::{Line, Outline, Section},
     scope::{is_documentation, is_searched, is_worth_searching, may_have_signs},
-    search::{SearchScope, search},
     tools::is_not_a_client,
     types::{LibraryUse, Sign, Spelling, Subject},
     weak::{Weakening, literal, strong_value},
+    whole_file::{SearchScope, search},
 };
 #[cfg(feature = "system")]
 pub(crate) use constants::written_keys;
