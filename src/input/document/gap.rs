@@ -17,8 +17,8 @@ pub(crate) struct Gap {
     /// The human-readable kind shown in the summary, such as `source code`.
     pub(crate) title: &'static str,
     pub(crate) reason: String,
-    /// For an unresolved import, the reason without its consequence.
-    pub(crate) cause: Option<String>,
+    /// The length of the reason without its consequence, if it has one. A second text would enlarge every error.
+    pub(crate) cause_length: Option<u16>,
     /// The releases that the gap applies to, or `None` for all.
     pub(crate) releases: Option<&'static [Version]>,
     /// The role of the unread client, if the gap is about one client and its role is clear.
@@ -52,7 +52,7 @@ impl Gap {
             kind,
             title,
             reason: reason.into(),
-            cause: None,
+            cause_length: None,
             releases: None,
             role: None,
             digest: None,
@@ -80,7 +80,15 @@ impl Gap {
     pub(crate) fn unresolved_import(subject: &str, problem: &str) -> Self {
         let cause = format!("{subject} {problem}");
         let reason = format!("{cause}, so Kafka settings may be missing");
-        Self { cause: Some(cause), ..Self::new(GapKind::IMPORT, "unresolved imports", reason) }
+        Self {
+            cause_length: cause.len().try_into().ok(),
+            ..Self::new(GapKind::IMPORT, "unresolved imports", reason)
+        }
+    }
+
+    /// Returns the part of an unresolved import's reason that names the source.
+    pub(crate) fn cause(&self) -> Option<&str> {
+        self.reason.get(..self.cause_length?.into())
     }
 
     /// Creates the gap for a template of which only the literal text is read. `condition` ends the reason.
@@ -101,7 +109,7 @@ impl Gap {
 
     /// Ends the reason with what the user can do.
     pub(crate) fn with_step(self, step: &str) -> Self {
-        Self { reason: format!("{}; {step}", self.reason), cause: None, ..self }
+        Self { reason: format!("{}; {step}", self.reason), cause_length: None, ..self }
     }
 
     /// Sets the location of the gap.

@@ -380,7 +380,7 @@ pub(crate) fn build_layers(settings: Vec<LayerSetting>, environment: &Environmen
     layers.extend(environment.unresolved.iter().map(|(source, gap)| ClientLayer {
         opened_at: gap.span.map(|span| FileSpan { source: source.clone(), span }),
         ..ClientLayer::open(UnreadSource {
-            cause: gap.cause.clone(),
+            cause: gap.cause().map(str::to_owned),
             ..UnreadSource::outside_if(gap.is_outside, &gap.reason)
         })
     }));
