@@ -107,7 +107,7 @@ fn sort_finding(
     finding.policy.ended_exception = terms.as_ref().and_then(Terms::describe_end);
     match terms {
         Some(terms) if finding.policy.ended_exception.is_none() => {
-            suppressed.push(Suppressed::on_terms(finding, SuppressedBy::Comment, terms))
+            suppressed.push(Suppressed::on_terms(finding, SuppressedBy::Comment, terms));
         }
         _ => reported.push(finding),
     }

@@ -258,7 +258,7 @@ impl SavedClient<'_> {
             evidence: client.listed.evidence,
             keys: vec![query.request.timeout_key.unwrap_or(key::TRANSACTION_TIMEOUT_MS.name()).into()],
             roles: query.owner().map(|owner| owner.role).into_iter().collect(),
-            releases: releases,
+            releases,
             ..engine_finding(
                 rule,
                 file,

@@ -174,7 +174,7 @@ fn check_release(
         evaluation.demands.extend(keys.into_iter().map(|key| (key, MIN_CLIENT, Proof::Proved)));
         return None;
     };
-    Some(Finding { releases: releases, roles: unique_in_order(roles), ..finding })
+    Some(Finding { releases, roles: unique_in_order(roles), ..finding })
 }
 
 /// Returns the call that creates a client, or else its first line outside the files that declared clients share. That is

@@ -83,7 +83,7 @@ fn run_all_operations(project: &Path, name: &str) {
         Check { scope, ..check }.run(&mut NoNotices).unwrap()
     };
     let fixes = FixOptions { which: Some(FixLevel::All), only_shows: true };
-    let before = run(Check { fixes: fixes, ..Check::default() });
+    let before = run(Check { fixes, ..Check::default() });
     for format in Format::ALL {
         format.write(&before.report, TextStyle::default(), &mut io::sink()).unwrap();
     }
