@@ -76,7 +76,7 @@ pub(super) fn refuse_input<'a>(
 
 fn has_settings(path: &Path) -> bool {
     files::read(&files::named_input(path, Path::new(""))).map(reader::read).is_ok_and(|parsed| {
-        let has_evidence = || !search(parsed.source(), "", SearchScope::Whole, &[]).is_empty();
+        let has_sign = || !search(parsed.source(), "", SearchScope::Whole, &[]).is_empty();
         let classification = classify(&parsed);
         if classification.is_checked() {
             return true;
@@ -84,6 +84,6 @@ fn has_settings(path: &Path) -> bool {
 
         // An earlier JSON report mentions settings too.
         let may_be_report = matches!(parsed.syntax(), Syntax::Json | Syntax::Data);
-        !may_be_report && (classification.kind != Kind::NotKafka || parsed.is_skipped() || has_evidence())
+        !may_be_report && (classification.kind != Kind::NotKafka || parsed.is_skipped() || has_sign())
     })
 }

@@ -195,7 +195,7 @@ fn settings_in(source: &Source, has_client: &dyn Fn(&FileSpan) -> bool) -> Vec<S
     settings
 }
 
-/// Whether evidence is the name of a placeholder in the value of a framework's key. That key says what the line sets.
+/// Whether a sign is the name of a placeholder in the value of a framework's key. That key says what the line sets.
 fn names_placeholder_of_framework_key(sign: &Sign, source: &Source) -> bool {
     let start = sign.span.start;
     let before = source.text(Span::new(source.whole_line(start).start, start));

@@ -57,10 +57,9 @@ fn may_hide_clients(file: &LoadedFile) -> bool {
         && file.is_checked()
         && file.classification.kind.is_client()
         && file.classification.kind.role().is_some()
-        && file
-            .parts()
-            .iter()
-            .all(|part| part.host().is_none_or(|host| host == Host::Application || host.is_file_format()))
+        && file.parts().iter().all(|part| {
+            part.host().is_none_or(|host| host == Host::Application || host.only_holds_settings())
+        })
 }
 
 /// Returns the file and number of each line from which an assembled client gets one of Kafka's keys.

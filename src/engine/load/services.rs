@@ -255,7 +255,7 @@ impl<'a> Place<'a> {
     fn of(part: &'a Client, file: &'a LoadedFile, files: &'a Files) -> Self {
         let path = files.path(file.parsed.source());
         let project = &file.task.applied.project;
-        // Outside a repository, that search ends at the working directory.
+        // Outside a repository, the search for modules ends at the working directory.
         let root = [&*project.top, &project.here]
             .into_iter()
             .find(|root| root.parent().is_some() && path.starts_with(root));

@@ -85,7 +85,7 @@ impl Task {
     }
 
     /// Whether a pipeline names the file as a client. For a producer or a consumer, one of Kafka's keys is then enough
-    /// evidence.
+    /// signs.
     fn is_client_named_by_pipeline(&self, file: &ParsedFile) -> bool {
         match self.applied.role_in_pipeline() {
             None | Some(Role::Broker) => false,

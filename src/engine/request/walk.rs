@@ -260,7 +260,7 @@ fn classify_entry(file: DirEntry, file_system: &dyn FileSystem) -> Option<WalkEn
         return Some(WalkEntry::LinkedDirectory(file.path));
     }
     if !is_candidate(&lossy_name(&file)) {
-        // A file without a reader is only searched for evidence of a client.
+        // A file without a reader is only searched for signs of a client.
         let bytes = (file.kind == FileKind::File).then(|| file_system.read_listed(&file.path))?.ok()?;
         return may_have_signs(&lossy_name(&file), &bytes).then_some(WalkEntry::File(file.path));
     }

@@ -245,7 +245,7 @@ impl Query {
     /// adds the transactional id.
     pub(crate) fn may_have_transactions(&self) -> bool {
         let Some(owner) = self.owner() else { return false };
-        owner.configured.host().is_none_or(Host::is_file_format)
+        owner.configured.host().is_none_or(Host::only_holds_settings)
             || TransactionUse::of_settings(owner, Some(self.request.client)).is_possible()
     }
 

@@ -191,7 +191,7 @@ pub(crate) struct NoProject;
 
 impl ProjectInfo for NoProject {}
 
-/// A cache marker for a file that has no settings and no evidence of a client.
+/// A cache marker for a file that has no settings and no sign of a client.
 struct Blank;
 
 /// The files of a run, and a cache of the values that readers derive from them.
@@ -315,7 +315,7 @@ impl Files {
         Ok(source)
     }
 
-    /// Whether a file is known to have no settings and no evidence of a client.
+    /// Whether a file is known to have no settings and no sign of a client.
     pub(crate) fn is_blank(&self, path: &Path) -> bool {
         self.cache.get::<Blank>(path).is_some()
     }

@@ -92,9 +92,9 @@ impl ParsedFile {
 
     /// Returns the host of the file's clients, if they all have the same one.
     pub(crate) fn host(&self) -> Option<Host> {
-        let mut kinds = self.clients().iter().map(Client::host);
-        let first = kinds.next()??;
-        kinds.all(|other| other == Some(first)).then_some(first)
+        let mut hosts = self.clients().iter().map(Client::host);
+        let first = hosts.next()??;
+        hosts.all(|other| other == Some(first)).then_some(first)
     }
 
     /// Returns the first part with an entry at the start of `at`.

@@ -97,7 +97,7 @@ impl Gap {
         Self { is_whole_template: true, ..Self::new(GapKind::TEMPLATE, "templates", reason) }
     }
 
-    /// Whether the gap only says that its file is a template, which matters only if the file has evidence of a client.
+    /// Whether the gap only says that its file is a template, which matters only if the file has a sign of a client.
     pub(crate) fn is_whole_template(&self) -> bool {
         self.is_whole_template
     }

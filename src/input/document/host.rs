@@ -34,8 +34,8 @@ impl Host {
         self.into()
     }
 
-    /// Whether this is only a kind of file, which says nothing of what the client does.
-    pub(crate) const fn is_file_format(self) -> bool {
+    /// Whether this only holds settings, and says nothing of what the client does with them.
+    pub(crate) const fn only_holds_settings(self) -> bool {
         matches!(
             self,
             Self::Compose

@@ -113,15 +113,15 @@ fn find_client_override<'a, 't>(
     source: &Source,
     files: &Files,
 ) -> Option<&'a Line<'t>> {
-    let evidence_in = |span: Span| {
+    let signs_in = |span: Span| {
         let first = signs.partition_point(|piece| piece.span.start < span.start);
         signs[first..].iter().take_while(move |piece| piece.span.start < span.end)
     };
 
-    let has_known_tool = evidence_in(resource_span(resource)).any(is_known_tool);
+    let has_known_tool = signs_in(resource_span(resource)).any(is_known_tool);
     for line in override_lines(resource) {
-        let has_evidence = evidence_in(line.span).any(|piece| !is_known_tool(piece));
-        if has_evidence || (!has_known_tool && names_client(line.code)) {
+        let has_sign = signs_in(line.span).any(|piece| !is_known_tool(piece));
+        if has_sign || (!has_known_tool && names_client(line.code)) {
             return Some(line);
         }
     }

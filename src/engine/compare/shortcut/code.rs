@@ -81,14 +81,13 @@ fn local_code(changed: &ChangedContents, files: &Files) -> Result<ChangedSource,
     Ok(code)
 }
 
-/// Returns the text and the role of each piece of evidence, or `None` if the code may set a variable or a property.
+/// Returns the text and the role of each sign, or `None` if the code may set a variable or a property.
 fn uses_of_kafka(source: &Source, checked_keys: &[&'static str]) -> Option<Vec<(String, Option<Role>)>> {
-    let evidence = search(source, source.name(), SearchScope::BesideCodeReader, checked_keys);
-    if may_set_names(source) || evidence.iter().any(|piece| matches!(piece.subject, Subject::Setting { .. }))
-    {
+    let signs = search(source, source.name(), SearchScope::BesideCodeReader, checked_keys);
+    if may_set_names(source) || signs.iter().any(|piece| matches!(piece.subject, Subject::Setting { .. })) {
         return None;
     }
-    Some(evidence.iter().map(|piece| (source.text(piece.span).into_owned(), piece.role)).collect())
+    Some(signs.iter().map(|piece| (source.text(piece.span).into_owned(), piece.role)).collect())
 }
 
 fn is_test(path: &Path, files: &Files) -> bool {

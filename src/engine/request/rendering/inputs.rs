@@ -199,7 +199,7 @@ fn may_deploy(render: &Render, modules: &BTreeSet<PathBuf>, files: &Files) -> bo
     modules.iter().any(|module| may_name_module(&text, module, files))
 }
 
-/// Whether a failed render has evidence of a client, or parts that cannot be searched.
+/// Whether a failed render has a sign of a client, or parts that cannot be searched.
 fn may_hide_client(render: &Render, files: &Files) -> bool {
     let Render { unit, inputs, file_system, .. } = render;
     if unit.inputs(&root_of(&unit.manifest, files), &**file_system).is_err() {

@@ -19,13 +19,13 @@ pub(super) fn roles_of_unread_libraries(module: &Module<'_>) -> Vec<Role> {
 
     let roles = module.files.cached(module.root, || {
         let files = jvm_files_mentioning(module, "kafka");
-        let evidence =
+        let signs =
             files.iter().flat_map(|file| search(&file.source, "", SearchScope::BesideCodeReader, &[]));
-        LibraryRoles(sorted_unique(evidence.filter_map(|evidence| {
-            let Subject::Use(used) = evidence.subject else { return None };
+        LibraryRoles(sorted_unique(signs.filter_map(|sign| {
+            let Subject::Use(used) = sign.subject else { return None };
             let is_unread =
                 used.library.is_none() && !declares_import(&used.package, module.root, module.files);
-            if is_unread { evidence.role } else { None }
+            if is_unread { sign.role } else { None }
         })))
     });
     roles.0.clone()
