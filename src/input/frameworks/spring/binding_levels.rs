@@ -1,9 +1,9 @@
 //! Finds the properties of a binding that are at a level where Spring Cloud Stream ignores them.
 
 use super::{
-    binder::Binder,
     bindings::{Binding, KAFKA, STREAM, role_by_name},
     misplaced::{correct_misplaced_property, kafka_binding_properties},
+    property_binder::Binder,
 };
 use crate::{
     base::rule_id,

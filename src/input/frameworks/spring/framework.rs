@@ -5,14 +5,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{
-    binder::Binder,
     binding_levels::{check_default_block, check_levels},
     bindings::{self, KAFKA, STREAM},
-    boot::{self, PREFIX, TRANSACTION_PREFIX},
+    boot_properties::{self, PREFIX, TRANSACTION_PREFIX},
     declared::RequestedClients,
     keys,
     misplaced::correct_misplaced_property,
-    profiles, reactive,
+    profiles,
+    property_binder::Binder,
+    reactive,
     stray_keys::check_stray_keys,
     stream, streams_binder,
 };
@@ -75,7 +76,7 @@ impl Spring {
         // Unbound properties go to the clients under their full names, so that rules can suggest the correct ones.
         for (role, definition) in unbound_properties(environment) {
             if clients.is_empty() {
-                clients.push(boot::client(&binder, role, definition));
+                clients.push(boot_properties::client(&binder, role, definition));
             }
             let has_role = clients.iter().any(|client| client.role == role);
             let owners = clients.iter_mut().filter(|client| !has_role || client.role == role);
@@ -114,7 +115,7 @@ pub(crate) fn kafka_properties(
     versions: &Versions,
     role: ClientKind,
 ) -> Vec<LayerSetting> {
-    boot::kafka_properties(&Binder::new(environment, versions), role, "String")
+    boot_properties::kafka_properties(&Binder::new(environment, versions), role, "String")
 }
 
 /// Returns the result of [`kafka_properties`] for an application that has only one file.
@@ -220,12 +221,12 @@ fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut 
     roles.extend(streams_binder.map(|first| (ClientKind::Streams, first)));
     for definition in environment.definitions_under(PREFIX) {
         roles
-            .entry(boot::role_of(&relaxed_name(definition.property.name_after(PREFIX))))
+            .entry(boot_properties::role_of(&relaxed_name(definition.property.name_after(PREFIX))))
             .or_insert(definition);
     }
     let shared = format!("{PREFIX}.properties");
     for definition in environment.definitions_under(&shared) {
-        if boot::is_for_streams(binder, definition.property.name_after(&shared)) {
+        if boot_properties::is_for_streams(binder, definition.property.name_after(&shared)) {
             roles.entry(ClientKind::Streams).or_insert(definition);
         }
     }
@@ -256,7 +257,7 @@ fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut 
         let has_own_transactions =
             role == ClientKind::Producer && !environment.get(TRANSACTION_PREFIX).is_empty();
         if !is_covered || has_own_transactions || uses(role) == Some(true) {
-            let mut client = boot::client(binder, role, declared);
+            let mut client = boot_properties::client(binder, role, declared);
             if role == ClientKind::Streams
                 && (streams_binder.is_some() || has_streams_function(environment, code))
             {
@@ -273,7 +274,7 @@ fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut 
         let is_read_by = |role: &ClientKind| !is_for_other_role(declared.property.name_after(&shared), *role);
         if !clients.iter().any(|client| is_read_by(&client.role)) {
             let role = [ClientKind::Producer, ClientKind::Consumer].into_iter().find(is_read_by);
-            clients.extend(role.map(|role| boot::client(binder, role, declared)));
+            clients.extend(role.map(|role| boot_properties::client(binder, role, declared)));
         }
     }
 }
@@ -283,7 +284,7 @@ fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut 
 fn unbound_properties(environment: &Environment) -> Vec<(ClientKind, PropertyDefinition<'_>)> {
     let boot_properties = environment.definitions_under(PREFIX).into_iter().filter_map(|definition| {
         let name = relaxed_name(definition.property.name_after(PREFIX));
-        let role = boot::role_of(&name);
+        let role = boot_properties::role_of(&name);
         let parts: Vec<&str> = name.split('.').collect();
         let is_bound = keys::lookup(&name).is_some()
             || parts.get(usize::from(role != ClientKind::Clients)) == Some(&"properties")

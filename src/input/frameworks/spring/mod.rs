@@ -2,15 +2,14 @@
 //!
 //! `profiles.rs` and `config_data.rs` turn an application's files and environment variables into an `Environment` for
 //! each set of profiles. `framework.rs` turns one `Environment`, and what the source code asks for, into a
-//! `ClientDraft` for each client. Read `framework.rs` first, then `boot.rs` for `spring.kafka.*` or `stream.rs` for the
+//! `ClientDraft` for each client. Read `framework.rs` first, then `boot_properties.rs` for `spring.kafka.*` or `stream.rs` for the
 //! Kafka binder.
 
-mod binder;
 mod binder_acks;
 mod binder_libraries;
 mod binding_levels;
 mod bindings;
-mod boot;
+mod boot_properties;
 mod bootstrap_libraries;
 mod conditions;
 mod config_data;
@@ -23,6 +22,7 @@ mod keys;
 mod misplaced;
 mod names;
 mod profiles;
+mod property_binder;
 mod reactive;
 mod sources;
 mod stray_keys;
@@ -32,9 +32,9 @@ mod values;
 mod variables;
 
 pub(crate) use self::binder_libraries::{has_cloud_bus, stream_binders};
-pub(crate) use self::boot::ACK_MODE;
+pub(crate) use self::boot_properties::ACK_MODE;
 #[cfg(feature = "tree-sitter")]
-pub(crate) use self::boot::{
+pub(crate) use self::boot_properties::{
     TRANSACTION_PREFIX, is_transaction_prefix, releases_without_auto_commit, template_caveats,
 };
 pub(crate) use self::bootstrap_libraries::bootstrap_sources;

@@ -1,9 +1,9 @@
 //! Finds the reactive inputs of Spring Cloud Stream whose offsets may be committed before processing ends.
 
 use super::{
-    binder::Binder,
     bindings::{Binding, REACTIVE_BINDER, STREAM, is_same_binding},
     declared::{FunctionBean, RequestedClients},
+    property_binder::Binder,
 };
 use crate::input::{
     client::{Caveat, MANUAL_ACK_MODES},

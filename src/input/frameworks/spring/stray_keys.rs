@@ -5,7 +5,7 @@
 use super::{
     binding_levels::{CorrectName, group_into_problems},
     bindings::{KAFKA, role_by_name},
-    boot::{ACK_MODE, PREFIX},
+    boot_properties::{ACK_MODE, PREFIX},
     keys,
     misplaced::{client_key, correct_misplaced_property},
     names::elements,

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use super::{
-    binder::Binder,
     binder_acks::{releases_defaulting_to_acks_1, undecided_default_caveats},
     bindings::{Binding, DYNAMIC_OUTPUT, KAFKA, REACTIVE_BINDER, STREAM},
-    boot::{self, BOOTSTRAP_SERVERS},
+    boot_properties::{self, BOOTSTRAP_SERVERS},
     keys::SpringType,
+    property_binder::Binder,
 };
 use crate::{
     base::{
@@ -135,10 +135,13 @@ fn check_servers_in_configuration(binder: &Binder<'_>) -> Option<Problem> {
 
 /// Returns Spring Boot's Kafka properties, overridden by the binder's.
 fn merged_settings(binder: &Binder<'_>, role: ClientKind, side: &str) -> Vec<LayerSetting> {
-    let mut settings = boot::kafka_properties(binder, role, "ByteArray");
+    let mut settings = boot_properties::kafka_properties(binder, role, "ByteArray");
     // From binder 4.2, which comes with Spring Boot 3.4, the connection details take precedence. From binder 5.0.5,
     // they no longer do.
-    boot::prefer_typed_bootstrap_servers(&mut settings, binder.boot_releases(releases!("3.8.1".."4.1.2")));
+    boot_properties::prefer_typed_bootstrap_servers(
+        &mut settings,
+        binder.boot_releases(releases!("3.8.1".."4.1.2")),
+    );
     settings.extend(
         binder
             .bind_map(&format!("{BINDER}.configuration"))
@@ -231,7 +234,7 @@ fn configure_producer(
         draft.map = shared[0].split('.').chain(["configuration"]).map(str::to_owned).collect();
     }
     draft.settings.extend(transaction);
-    boot::enable_idempotence_for_transactions(draft);
+    boot_properties::enable_idempotence_for_transactions(draft);
 
     flag_double_encoding(binder, binding, draft);
     draft.problems.extend(check_default_acks(binder, binding, draft));

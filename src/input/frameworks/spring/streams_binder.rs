@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::{
-    binder::Binder,
     bindings::{BINDERS, KAFKA, STREAM, anchor},
-    boot,
+    boot_properties,
     declared::RequestedClients,
+    property_binder::Binder,
     stream::{BINDER, brokers},
 };
 use crate::{
@@ -53,7 +53,7 @@ fn streams_client_settings(binder: &Binder<'_>, prefix: &str) -> Vec<LayerSettin
     let definitions = binder.environment.definitions_under("spring");
     let mut copied = Vec::new();
     for (role, side) in [(ClientKind::Producer, "producer"), (ClientKind::Consumer, "consumer")] {
-        let mut merged = boot::kafka_properties(binder, role, "ByteArray");
+        let mut merged = boot_properties::kafka_properties(binder, role, "ByteArray");
         merged.extend(binder.bind_map(&format!("{prefix}.configuration")));
         merged.extend(binder.bind_map(&format!("{prefix}.{side}-properties")));
         merged.retain(|LayerSetting { key, .. }| {

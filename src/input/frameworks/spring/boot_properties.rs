@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{
-    binder::Binder,
     binder_libraries::STREAMS_LIBRARY,
     keys::{self, SpringType},
+    property_binder::Binder,
     variables::match_name_style,
 };
 use crate::{
