@@ -1,4 +1,6 @@
 //! The three settings that can rule out a producer's idempotence.
+//!
+//! `model/effective/idempotence.rs` applies them, and `analysis/rule/native/idempotence.rs` reports them.
 
 use super::{
     KeyId, Value,
