@@ -354,7 +354,7 @@ impl Baselines {
                 let is_checked = |id: &str| !run.incomplete && (coverage == Coverage::All || ran(id));
                 let (of_checked_rules, of_other_rules) = earlier.split_by_rule(is_checked);
 
-                let moves = find_moves(&earlier, &base, report, files.working_dir);
+                let moves = find_moves(&earlier, terms, &base, report, files.working_dir);
                 let rewritten = Baseline::of(report, &base)
                     .with_unchecked_files(&of_checked_rules, report, &base)
                     .union(of_other_rules)
@@ -410,7 +410,7 @@ fn add_blocking_findings(
     replaced.retain(|entry| !earlier.has_ended(entry));
     report.findings.truncate(is_accepted.len());
 
-    let moves = find_moves(&earlier, &root, report, files.working_dir);
+    let moves = find_moves(&earlier, terms, &root, report, files.working_dir);
     update.write_and_note(
         &baseline.without(&replaced).with_notes_of(&earlier, &moves, terms, report, &root),
         notices,

@@ -5,7 +5,10 @@
 use std::{cmp::Reverse, collections::HashSet, path::Path};
 
 use crate::{
-    analysis::report::{Baseline, BaselineRoot, Moves, Report},
+    analysis::{
+        report::{Baseline, BaselineRoot, Moves, Report},
+        suppress::Terms,
+    },
     base::{
         line_diff::LineSet,
         sort::sorted_unique,
@@ -18,7 +21,15 @@ use crate::{
 const MIN_PERCENT_KEPT: usize = 50;
 
 /// Pairs each missing file that has a note with the most similar of the new files that have findings.
-pub(super) fn find_moves(earlier: &Baseline, root: &BaselineRoot, report: &Report, here: &Path) -> Moves {
+///
+/// A lost date would make an exception permanent, so a possible move counts. Only a sure one overrules the `given` terms.
+pub(super) fn find_moves(
+    earlier: &Baseline,
+    given: &Terms,
+    root: &BaselineRoot,
+    report: &Report,
+    here: &Path,
+) -> Moves {
     let mut moves = Moves::new();
     let missing = earlier.missing_files_with_notes(root);
     if missing.is_empty() {
@@ -38,11 +49,13 @@ pub(super) fn find_moves(earlier: &Baseline, root: &BaselineRoot, report: &Repor
         let old_lines =
             last_contents(here, &root.absolute_path(old)).map(|bytes| LineSet::of(&Source::new(old, bytes)));
         for (name, new, lines) in &current {
-            // Without the old text, as in a shallow clone, the path decides. A lost date would make an exception permanent.
-            let kept = old_lines.as_ref().map_or(MIN_PERCENT_KEPT, |old| old.percent_in(lines));
-            if kept >= MIN_PERCENT_KEPT {
-                let similarity = (kept, old_lines.as_ref().map(|old| lines.percent_in(old)));
-                pairs.push((Reverse(similarity), strsim::levenshtein(old, new), old, new, *name));
+            // Without the old text, as in a shallow clone, the path decides.
+            let shares = old_lines.as_ref().map(|old| [old.percent_in(lines), lines.percent_in(old)]);
+            let is_possible = shares.is_none_or(|[kept, _]| kept >= MIN_PERCENT_KEPT);
+            let is_sure = shares.is_some_and(|shares| shares.iter().all(|share| *share > MIN_PERCENT_KEPT));
+            if is_sure || (is_possible && *given == Terms::default()) {
+                let common_end = old.rsplit('/').zip(new.rsplit('/')).take_while(|(a, b)| a == b).count();
+                pairs.push((Reverse((shares, common_end)), strsim::levenshtein(old, new), old, new, *name));
             }
         }
     }

@@ -131,7 +131,6 @@ fn the_reason_for_another_file_does_not_extend_a_moved_entry() {
 fn only_the_successor_of_a_missing_file_takes_its_fields() {
     let first = json!({ "until": "9998-01-31", "reason": "first" });
     let old = format!("{WEAK}client.id=orders\n");
-    let longer = format!("{old}# a\n# b\n# c\nlinger.ms=5\n");
     let other = "bootstrap.servers=pay:9092\nacks=1\nclient.id=pay\n";
     let reasons = |files: &[(&str, &str)], is_committed: bool| {
         let project = project(&[entry(&first)]);
@@ -150,7 +149,7 @@ fn only_the_successor_of_a_missing_file_takes_its_fields() {
 
     for is_committed in [false, true] {
         assert_eq!(reasons(&[("pay/producer.properties", other)], is_committed), ["second"]);
-        let copies = [("a/producer.properties", &*longer), ("payments/producer.properties", &longer)];
+        let copies = [("a/producer.properties", &*old), ("payments/producer.properties", &old)];
         assert_eq!(reasons(&copies, is_committed), ["first", "second"]);
     }
 }
@@ -166,13 +165,30 @@ fn an_old_file_is_no_successor() {
 }
 
 #[test]
-fn a_file_that_git_never_had_keeps_its_date_in_a_move() {
-    let project = project(&[entry(&json!({ "until": "9999-01-31" }))]);
+fn a_possible_move_keeps_its_date_unless_a_reason_is_given() {
+    let longer = format!("{WEAK}# a\n# b\n# c\nlinger.ms=5\n");
+    for is_known_to_git in [false, true] {
+        for (flags, until) in [(&[][..], "9999-01-31"), (&["--reason", "until=9998-01-31 new"], "9998-01-31")]
+        {
+            let project = project(&[entry(&json!({ "until": "9999-01-31" }))]);
+            if is_known_to_git {
+                project.commit();
+            }
+            std::fs::remove_file(project.path().join(FILE)).unwrap();
+            project.write("a/producer.properties", &longer);
+            project.run(&[&["--write-baseline"], flags].concat()).assert_status(0);
+            assert_eq!(entries(&project)[0]["until"], until);
+        }
+    }
+}
+
+#[test]
+fn without_the_old_text_a_date_goes_to_the_path_with_the_same_end() {
+    let project = project(&[entry(&json!({ "path": "orders/producer.properties", "until": "9999-01-31" }))]);
     std::fs::remove_file(project.path().join(FILE)).unwrap();
-    project.write("a/producer.properties", WEAK);
+    project.write("pay/producer.properties", WEAK);
+    project.write("services/orders/producer.properties", WEAK);
     output(&project, "check --write-baseline", 0);
-    assert_eq!(
-        entries(&project),
-        [entry(&json!({ "path": "a/producer.properties", "until": "9999-01-31" }))]
-    );
+    let has_date: Vec<_> = entries(&project).iter().map(|entry| entry.get("until").is_some()).collect();
+    assert_eq!(has_date, [false, true]);
 }
