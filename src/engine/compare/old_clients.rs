@@ -17,6 +17,9 @@ use crate::{
     input::document::ClientIdentity,
 };
 
+/// The reason for no fix if old clients lack a required key too. They need not share a line with the new one.
+const SHARED_OMISSION: &str = "older clients lack it too; add it to the new client's own settings";
+
 /// Takes the old clients of each finding out of the scope that a baseline records, and removes the advice that would
 /// change or excuse them too.
 pub(super) fn limit_to_new_clients(report: &mut Report, lines: &ChangedLines<'_>) {
@@ -71,7 +74,8 @@ fn remove_fix_of_old_finding(finding: &mut Finding, lines: &ChangedLines<'_>) {
 
     let is_copy = fixes_new_lines && subject.new_clients().next().is_none();
     if !subject.had_mistake.is_empty() && !is_copy {
-        finding.advise(Clause::NoFix(SHARED_LINE));
+        let is_omission = subject.mistake.is_about_requirement() && subject.mistake.is_omission();
+        finding.advise(Clause::NoFix(if is_omission { SHARED_OMISSION } else { SHARED_LINE }));
     }
 }
 
