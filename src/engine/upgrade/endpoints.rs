@@ -1,7 +1,5 @@
 //! Determines the current and the target release of each file.
 
-#[cfg(feature = "system")]
-use crate::engine::{compare::base_releases::BaseReleases, request::scope::Scope};
 use crate::{
     base::version::{Family, Version},
     engine::{
@@ -14,6 +12,11 @@ use crate::{
         },
     },
     input::client::ParsedFile,
+};
+#[cfg(feature = "system")]
+use crate::{
+    engine::{compare::base_releases::BaseReleases, request::scope::Scope},
+    input::document::ClientKind,
 };
 
 /// Selects the current and the target release of each file in an upgrade.
@@ -58,6 +61,14 @@ impl UpgradeEndpoints {
                 return Err(Error::UnclearReleaseInUse { file: file.clone(), because });
             }
             let [then, now] = before.old_and_new_releases(task, parsed)?;
+            // The oldest release would stand for all services, and so hide the change of another.
+            let clients =
+                parsed.clients().iter().filter(|client| client.client_kind() != Some(ClientKind::Broker));
+            let mut declared = clients.filter_map(|client| Some(client.release()?.releases));
+            if then.releases != now.releases && declared.any(|own| own != now.releases) {
+                let because = "its services have different releases; pass --from and --to".into();
+                return Err(Error::UnclearReleaseInUse { file: file.clone(), because });
+            }
             return Ok([
                 release_in_use(&then, file)?,
                 self.to.map_or_else(|| release_in_use(&now, file), Ok)?,

@@ -224,7 +224,9 @@ fn each_service_of_one_file_upgrades_from_its_own_release() {
 fn a_new_service_in_an_old_file_must_meet_a_requirement() {
     let policy = format!("client = '2.8.1'\n{IDEMPOTENT}");
     let before = [("ackward.toml", &*policy), ("maps.yaml", &java("orders"))];
-    output(&staged(&before, &[("maps.yaml", &(java("orders") + &java("mail")))]), QUIET_HOOK, 1);
+    let text = output(&staged(&before, &[("maps.yaml", &(java("orders") + &java("mail")))]), QUIET_HOOK, 1);
+    assert_has(&text, "new only for mail");
+    assert!(!text.contains("load this line"), "{text}");
     output(&staged(&before, &[("maps.yaml", &java("renamed"))]), QUIET_HOOK, 0);
 }
 
@@ -261,4 +263,25 @@ fn the_hook_blames_the_service_whose_release_changes() {
         failing(&project, QUIET_HOOK),
         ["guarantee-lost maps.yaml:9", "idempotence-default-not-applied maps.yaml:9"]
     );
+}
+
+#[test]
+fn an_upgrade_from_a_base_does_not_hide_the_change_of_the_newer_image() {
+    let compose = |tags: [&str; 2]| {
+        let service = |name: &str, tag: &str| {
+            format!(
+                "  {name}:\n    image: confluentinc/cp-kafka-connect:{tag}\n    environment:\n      CONNECT_BOOTSTRAP_SERVERS: k:9092\n      CONNECT_GROUP_ID: {name}\n"
+            )
+        };
+        format!("services:\n{}{}", service("a", tags[0]), service("b", tags[1]))
+    };
+    for (before, after, is_refused) in [
+        (["6.2.0", "7.9.0"], ["6.2.0", "8.0.0"], true),
+        (["6.2.0", "7.9.0"], ["6.2.0", "7.9.0"], false),
+        (["7.9.0", "7.9.0"], ["8.0.0", "8.0.0"], false),
+    ] {
+        let project = staged(&[("compose.yaml", &compose(before))], &[("compose.yaml", &compose(after))]);
+        let run = project.run_line("upgrade --from-base HEAD");
+        assert_eq!(run.err.contains("different releases"), is_refused, "{}", run.err);
+    }
 }
