@@ -82,6 +82,7 @@ impl UpgradeEndpoints {
     }
 
     /// Returns the current release of each client of a file whose oldest release is `of_file`.
+    #[cfg_attr(not(feature = "system"), expect(clippy::unused_self, reason = "only git gives a base"))]
     pub(super) fn of_clients(&self, task: &Task, parsed: &ParsedFile, of_file: Version) -> Vec<Version> {
         #[cfg(feature = "system")]
         if self.before.is_some() {
