@@ -62,10 +62,7 @@ impl UpgradeEndpoints {
             }
             let [then, now] = before.old_and_new_releases(task, parsed)?;
             // The oldest release would stand for all services, and so hide the change of another.
-            let clients =
-                parsed.clients().iter().filter(|client| client.client_kind() != Some(ClientKind::Broker));
-            let mut declared = clients.filter_map(|client| Some(client.release()?.releases));
-            if then.releases != now.releases && declared.any(|own| own != now.releases) {
+            if then.releases != now.releases && has_mixed_releases(task, parsed) {
                 let because = "its services have different releases; pass --from and --to".into();
                 return Err(Error::UnclearReleaseInUse { file: file.clone(), because });
             }
@@ -102,6 +99,13 @@ impl UpgradeEndpoints {
             .map(Version::family)
             .filter(|family| task.applied.releases_for_file(file).releases.of_family(*family).is_empty())
     }
+}
+
+#[cfg(feature = "system")]
+fn has_mixed_releases(task: &Task, file: &ParsedFile) -> bool {
+    let clients = file.clients().iter().filter(|client| client.client_kind() != Some(ClientKind::Broker));
+    let releases: Vec<_> = clients.map(|client| task.applied.releases_for(client).releases).collect();
+    releases.iter().any(|other| *other != releases[0])
 }
 
 /// Returns the release in use. If there are several, picks the oldest, which has the longest upgrade path.

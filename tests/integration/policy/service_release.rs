@@ -284,4 +284,8 @@ fn an_upgrade_from_a_base_does_not_hide_the_change_of_the_newer_image() {
         let run = project.run_line("upgrade --from-base HEAD");
         assert_eq!(run.err.contains("different releases"), is_refused, "{}", run.err);
     }
+
+    let before = [("ackward.toml", "client = '3.9.1'\n"), ("compose.yaml", &compose(["7.9.0"; 2]))];
+    let project = staged(&before, &[("ackward.toml", "client = '4.0.0'\n")]);
+    assert_has(&project.run_line("upgrade --from-base HEAD").completed().out, "3.9.1 to 4.0.0");
 }
