@@ -33,6 +33,12 @@ pub(crate) fn unique_in_order<T: PartialEq>(items: impl IntoIterator<Item = T>) 
     unique
 }
 
+/// Appends those of `added` that `items` lacks, in their order.
+pub(crate) fn append_missing<T: PartialEq>(items: &mut Vec<T>, mut added: Vec<T>) {
+    added.retain(|item| !items.contains(item));
+    items.append(&mut added);
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

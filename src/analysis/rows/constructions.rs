@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::{clients::ListedClient, listed_guarantee::ListedGuarantee};
-use crate::input::client::EvidenceLevel;
+use crate::{base::sort::append_missing, input::client::EvidenceLevel};
 
 /// Merges the branches of each call.
 pub(crate) fn merge_branches(clients: Vec<ListedClient>) -> Vec<ListedClient> {
@@ -97,12 +97,10 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
         client.identity = other.identity;
     }
 
-    if let (Some(call), Some(mut other)) = (&mut client.call, other.call) {
-        other.settings.retain(|setting| !call.settings.contains(setting));
-        call.settings.append(&mut other.settings);
+    if let (Some(call), Some(other)) = (&mut client.call, other.call) {
+        append_missing(&mut call.settings, other.settings);
     }
-    other.outside_sources.retain(|source| !client.outside_sources.contains(source));
-    client.outside_sources.append(&mut other.outside_sources);
+    append_missing(&mut client.outside_sources, other.outside_sources);
     for (cell, other_cell) in client.guarantees.iter_mut().zip(other.guarantees) {
         cell.merge(other_cell, scope);
     }

@@ -2,7 +2,10 @@
 
 use crate::{
     analysis::rows::ListedClient,
-    base::{sort::group_by_key, stage::means_production},
+    base::{
+        sort::{append_missing, group_by_key},
+        stage::means_production,
+    },
 };
 
 /// Merges the profiles, containers and code branches of one client that have equal guarantees.
@@ -103,9 +106,4 @@ fn has_same_cells(a: &ListedClient, b: &ListedClient) -> bool {
 
 fn directory(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(directory, _)| directory)
-}
-
-fn append_missing<T: PartialEq>(items: &mut Vec<T>, mut added: Vec<T>) {
-    added.retain(|item| !items.contains(item));
-    items.append(&mut added);
 }

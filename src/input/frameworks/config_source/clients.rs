@@ -12,7 +12,10 @@ use super::{
     insertion::{Assignments, KeyAssignment, PropertyInsertion, VariableInsertion},
 };
 use crate::{
-    base::source::{FileSpan, Source},
+    base::{
+        sort::append_missing,
+        source::{FileSpan, Source},
+    },
     input::{
         client::{ClientLayer, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames, UnreadSource},
         document::{ClientKind, Host, Limit, Syntax},
@@ -64,9 +67,7 @@ pub(crate) fn build_clients(
         for (fingerprint, draft) in drafts {
             let first = *seen.entry(fingerprint).or_insert(clients.len());
             if !needs_all && let Some(equal) = clients.get_mut(first) {
-                let mut names = profile_names(environment);
-                names.retain(|name| !equal.application.profiles.active.contains(name));
-                equal.application.profiles.active.append(&mut names);
+                append_missing(&mut equal.application.profiles.active, profile_names(environment));
                 equal.application.profiles.is_default_launch |= is_default_launch;
                 continue;
             }
