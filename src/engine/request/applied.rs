@@ -18,7 +18,7 @@ use crate::{
         document::{ClientKind, RequestedReleases},
     },
     kafka::Role,
-    workspace::project::{Project, Selection, SettingSource, Settings},
+    workspace::project::{Project, Selection, SettingSource, Settings, Sourced},
 };
 
 /// The facts from a file's build that change how the rules treat the file.
@@ -256,13 +256,10 @@ impl FileSettings {
     pub(crate) fn request(&self) -> RequestedReleases {
         let spec = &self.settings.client;
         let releases = self.requested_releases();
-        let (because, is_flag) = match &spec.by {
-            SettingSource::Flag(flag) => (format!("{flag} {}", spec.value.trim()), true),
-            by => (by.to_string(), false),
-        };
+        let is_flag = matches!(spec.by, SettingSource::Flag(_));
         let newer =
             releases.families().filter(|family| ReleaseSpec::is_newer_than_tables(&spec.value, *family));
-        RequestedReleases { releases, because, is_flag, newer: newer.collect() }
+        RequestedReleases { releases, because: cite_client(spec), is_flag, newer: newer.collect() }
     }
 
     /// Returns the role that a pipeline gives the file.
@@ -398,6 +395,14 @@ impl FileSettings {
         }
         let from = if named.is_empty() { ReleaseOrigin::File } else { ReleaseOrigin::Settings };
         ReleaseSelection { releases: all, because: reasons.join("; ").into(), from }
+    }
+}
+
+/// Names the flag with its value, or the line, that sets `client`.
+pub(super) fn cite_client(client: &Sourced<String>) -> String {
+    match &client.by {
+        SettingSource::Flag(flag) => format!("{flag} {}", client.value.trim()),
+        by => by.to_string(),
     }
 }
 

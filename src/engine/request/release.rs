@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    applied::{DecidedRelease, ReleaseOrigin},
+    applied::{DecidedRelease, ReleaseOrigin, cite_client},
     lookup::Lookup,
     patches::Patches,
     release_clues::ReleaseClues,
@@ -164,10 +164,7 @@ impl Lookup {
         if set.is_empty() {
             return Ok(None);
         }
-        let because = match &client.by {
-            SettingSource::Flag(flag) => format!("{flag} {}", client.value.trim()),
-            by => by.to_string(),
-        };
+        let because = cite_client(client);
         let because = if is_known { because } else { format!("{because}: {}", spec.notes.join("; ")) };
 
         // A partial version, such as 3.0, or a vendor's version stands for a range, as it does in a build file.
