@@ -39,10 +39,11 @@ pub(super) fn find_moves(
     let with_findings = sorted_unique(report.findings.iter().map(|finding| finding.file));
     let sources = with_findings.into_iter().map(|file| report.file(file).source());
     let known = earlier.paths();
-    let mut current: Vec<_> = sources
-        .map(|source| (source.name(), root.relative_path(source.name()), LineSet::of(source)))
+    let current: Vec<_> = sources
+        .map(|source| (source, root.relative_path(source.name())))
+        .filter(|(_, path)| !known.contains(path.as_str()))
+        .map(|(source, path)| (source.name(), path, LineSet::of(source)))
         .collect();
-    current.retain(|(_, path, _)| !known.contains(path.as_str()));
 
     let mut pairs = Vec::new();
     for old in missing {
