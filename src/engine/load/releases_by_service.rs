@@ -55,7 +55,8 @@ impl NewFile<'_> {
             return Ok(None);
         }
 
-        let (mut plain, mut layered) = (Vec::new(), Vec::new());
+        let mut plain = Vec::new();
+        let mut layered = Vec::new();
         let mut is_used = false;
         for part in file.parsed.parts() {
             let mut listed = None;

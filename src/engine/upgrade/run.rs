@@ -469,7 +469,10 @@ impl LoadedUpgrade {
     /// Returns the current and the target release. Each is `None` unless it is the same for all clients.
     pub fn common_releases(&self) -> [Option<Version>; 2] {
         let subjects = self.subjects();
-        let from = subjects.iter().map(|one| self.files[one.file.0].from[one.subject.part]).collect();
+        let from = subjects
+            .iter()
+            .map(|UpgradeSubject { file, subject }| self.files[file.0].from[subject.part])
+            .collect();
         let to = self.files.iter().map(|file| file.to).collect();
         [from, to].map(|releases: VersionSet| if releases.len() == 1 { releases.newest() } else { None })
     }
