@@ -12,8 +12,6 @@ mod requirement;
 mod uncommitted_reads;
 mod values;
 
-#[cfg(feature = "system")]
-pub(crate) use self::listed_guarantee::Answers;
 pub(crate) use self::{
     clients::ListedClient,
     constructions::{borrowed_rows_to_show, merge_branches, rows_to_show},

@@ -213,13 +213,6 @@ pub(super) fn is_suppression_rule(rule: &str) -> bool {
 /// The word that starts a suppression comment, in any case.
 const NAME: &str = "ackward";
 
-/// Whether a text may have a suppression comment. Almost every large repository has `backward`, which starts none.
-#[cfg(all(feature = "system", feature = "tree-sitter"))]
-pub(crate) fn may_have_comment(text: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    memchr::memmem::find_iter(text.as_bytes(), NAME).any(|at| !text[..at].ends_with('b'))
-}
-
 /// Returns the text after `ackward:`, if the comment starts with that prefix.
 fn directive_body(text: &str) -> Option<&str> {
     let text = text.trim_start_matches(|c: char| matches!(c, '#' | '!' | '/' | '-') || c.is_whitespace());

@@ -20,14 +20,10 @@ use jiff::civil::Date;
 
 pub use self::add::add;
 pub(crate) use self::add::describe_comment;
-#[cfg(all(feature = "system", feature = "tree-sitter"))]
-pub(crate) use self::comment::may_have_comment;
 pub(crate) use self::comment::{all_comments, lines_with_gap_exception, loss_comments, placeholder_comments};
 pub(crate) use self::filter::silence_except;
 pub use self::filter::{apply, silence};
 pub(crate) use self::terms::Terms;
-#[cfg(feature = "system")]
-pub(crate) use self::terms::may_have_ended_comment;
 use crate::analysis::finding::Finding;
 
 /// The word that a help puts where the user's reason belongs.

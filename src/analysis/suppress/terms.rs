@@ -47,15 +47,6 @@ fn without_separators(text: &str) -> &str {
     text.trim_matches(|c: char| c.is_whitespace() || matches!(c, ':' | '-' | '–' | '—'))
 }
 
-/// Whether a text may have a comment whose last day has passed.
-#[cfg(feature = "system")]
-pub(crate) fn may_have_ended_comment(text: &str) -> bool {
-    memchr::memmem::find_iter(text.as_bytes(), UNTIL).any(|at| {
-        let word = text[at..].split(char::is_whitespace).next().unwrap_or_default();
-        Terms::parse(word).is_ok_and(|terms| terms.has_ended())
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;

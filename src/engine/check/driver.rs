@@ -26,7 +26,6 @@ use crate::{
             newly_failing::baseline_step,
             previous_push,
             review::{Comparison, review},
-            shortcut::{HeldMessages, Shortcut, has_same_clients_and_gaps, is_silent},
         },
         edit::{fixes, suppressions},
         error::Error,
@@ -56,51 +55,8 @@ impl Check {
         options: RunOptions,
         notices: &mut dyn Notices,
     ) -> Result<Run, Error> {
-        let (request, file_system) = self.find_files(options, notices)?;
-        if let Some(run) = self.take_shortcut(&request, &*file_system, notices) {
-            return Ok(run);
-        }
+        let request = self.find_files(options, notices)?;
         self.run_all_steps(request, notices)
-    }
-
-    /// Returns a passing result if the files that a change can affect show that it adds no problem.
-    fn take_shortcut(
-        &self,
-        request: &FileRequest,
-        file_system: &dyn FileSystem,
-        notices: &mut dyn Notices,
-    ) -> Option<Run> {
-        if !request.lookup.options().shows_only_new_problems {
-            return None;
-        }
-        let revision = self.diff_base.as_ref()?;
-        let shortcut = Shortcut::find(revision, &self.scope, &self.brokers, request, file_system)
-            .inspect_err(|reason| log::debug!("comparing all files, because {reason}"))
-            .ok()?;
-
-        let run = self.run_shortcut(&shortcut, &mut HeldMessages::new(notices));
-        if run.is_none() {
-            log::debug!("comparing all files, because the affected ones differ or have something to report");
-        }
-        run
-    }
-
-    fn run_shortcut(&self, shortcut: &Shortcut, messages: &mut HeldMessages<'_>) -> Option<Run> {
-        let (mut pass, context) = self.first_pass(&shortcut.request, messages).ok()?;
-        // The comparison looks at each changed path, so this must come before it.
-        if shortcut.has_read_changed_document() {
-            return None;
-        }
-
-        // A run that takes the shortcut edits nothing.
-        let request = &shortcut.request;
-        let comparison = self.drop_known_findings(&mut pass, request, &context, messages).ok()?;
-        if !has_same_clients_and_gaps(&comparison, &pass) {
-            return None;
-        }
-
-        let run = self.build_result(pass, comparison, request, messages);
-        is_silent(&run, messages).then_some(run)
     }
 
     pub(in crate::engine) fn run_request(
@@ -176,12 +132,8 @@ impl Check {
         Ok(comparison)
     }
 
-    /// Finds the files to check, on the disk or among those that git tracks. Also returns the file system that has them.
-    fn find_files(
-        &self,
-        options: RunOptions,
-        notices: &mut dyn Notices,
-    ) -> Result<(FileRequest, Arc<dyn FileSystem>), Error> {
+    /// Finds the files to check, on the disk or among those that git tracks.
+    fn find_files(&self, options: RunOptions, notices: &mut dyn Notices) -> Result<FileRequest, Error> {
         let in_work_tree = WorkTreeOptions {
             here: &self.scope.here,
             reads_index: options.reads_index,
@@ -196,12 +148,12 @@ impl Check {
 
         // With a record of its inputs, a comparison can skip a base revision in which none of them differs.
         let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
-        let mut request = find(Arc::clone(&file_system), &self.scope, notices)?;
+        let mut request = find(file_system, &self.scope, notices)?;
         request.work_tree = work_tree;
         request.lookup = request.lookup.with_options(self.complete_options(options));
 
         request.reject_empty_input()?;
-        Ok((request, file_system))
+        Ok(request)
     }
 
     /// Returns the files that git tracks, and the untracked ones that the user named or a render needs.

@@ -234,12 +234,6 @@ impl Baselines {
         }
     }
 
-    /// Whether the baseline at an absolute path exists, is valid, and has no entry that has ended.
-    pub(super) fn is_valid_and_in_force(path: &Path, lookup: &Lookup) -> bool {
-        let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
-        matches!(files.read(path), Ok(Some(baseline)) if !baseline.has_ended_entries())
-    }
-
     /// Accesses the baseline files, so that a change to one of them alone is compared with the base revision.
     pub(crate) fn record_as_inputs(&self, lookup: &Lookup, run: &Run) {
         for path in self.paths_to_read(lookup, run) {

@@ -160,7 +160,7 @@ pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeS
 }
 
 /// Returns the rules that report a requirement and do not run on a file.
-pub(super) fn disabled_requirement_rules(applied: &FileSettings) -> impl Iterator<Item = &'static Rule> {
+fn disabled_requirement_rules(applied: &FileSettings) -> impl Iterator<Item = &'static Rule> {
     let rules = [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule);
     rules.filter(|rule| !applied.selection.rules.contains(rule))
 }

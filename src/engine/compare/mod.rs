@@ -42,7 +42,6 @@
 //!
 //! # The other modules
 //!
-//! - `shortcut` passes a change from only the files that it can affect, before any of these steps runs on all files.
 //! - `changes` runs steps 4 to 7, together with the checks that need no pair of rows.
 //! - `old_files` and `changed_files` give the texts of both revisions, and `loss_comments` tells which comments are new.
 //! - `placeholder_reasons` voids a new comment whose reason is still `REASON`.
@@ -95,7 +94,6 @@ mod replica_changes;
 mod restored_names;
 pub(super) mod review;
 mod shared_ids;
-pub(super) mod shortcut;
 mod split_files;
 mod succession;
 mod uncompared_files;

@@ -172,14 +172,6 @@ pub(super) fn earlier_places(at: &FileSpan, old: &Source) -> Option<Vec<FileSpan
     (places.len() >= now.iter().filter(|value| value.setting == weak.setting).count()).then_some(places)
 }
 
-/// Returns each delivery value of a file and the number of lines for each key, as if a client got every line.
-#[cfg(feature = "tree-sitter")]
-pub(super) fn delivery_values(source: &Source) -> (Vec<String>, HashMap<&'static str, usize>) {
-    let mut key_counts = HashMap::new();
-    let values = values_in(0, source, &|_| true, &mut key_counts);
-    (values.into_iter().map(|value| value.setting).collect(), key_counts)
-}
-
 /// Returns the settings that the search finds in a file, and those lines that a listed client is known to get.
 fn settings_in(source: &Source, has_client: &dyn Fn(&FileSpan) -> bool) -> Vec<Sign> {
     let mut settings = search(source, source.name(), SearchScope::Lenient, &[]);

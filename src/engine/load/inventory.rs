@@ -38,7 +38,7 @@ use crate::{
         },
     },
     input::{
-        assembly::{AssembledFile, Files, ProjectInfo as _},
+        assembly::{AssembledFile, Files},
         client::{Client, ParsedFile},
         deployments::declared::DeclaredBlock,
         document::{Syntax, unparsed_document},
@@ -410,7 +410,7 @@ impl Inventory {
     fn read_named_files(&mut self, request: &FileRequest) -> Vec<Input> {
         let working_dir = &request.lookup.here;
         let mut inputs = Vec::with_capacity(request.inputs.len());
-        for input in request.inputs.iter().filter(|input| !request.lookup.is_skipped(&input.shown)).cloned() {
+        for input in request.inputs.iter().cloned() {
             if !input.named {
                 inputs.push(input);
                 continue;

@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use foldhash::HashSet;
-
 use crate::{analysis::rows::Requirement, engine::notices::Detail, workspace::rendering::Renderer};
 
 /// The options of a run that only the commands can set. They do not change once the run has started.
@@ -30,11 +28,8 @@ pub(crate) struct RunOptions {
     pub(crate) before_push: Option<String>,
     /// Whether a comparison lists the effective values that differ.
     pub(crate) lists_changes: bool,
-    /// Whether the output is empty unless the change adds a problem. A comparison may then leave out the files that the
-    /// change cannot affect.
+    /// Whether the output is empty unless the change adds a problem.
     pub(crate) shows_only_new_problems: bool,
-    /// The names of the files that the run leaves out. They are still read if another file depends on them.
-    pub(crate) skipped_files: HashSet<String>,
     pub(crate) detail: Detail,
     /// Whether the output itself says which clients have an assumed release, so that no note needs to.
     pub(crate) names_assumed_release: bool,

@@ -163,10 +163,6 @@ impl ProjectInfo for Lookup {
         sorted_unique(keys)
     }
 
-    fn is_skipped(&self, name: &str) -> bool {
-        self.options().skipped_files.contains(name)
-    }
-
     fn is_excluded_or_test(&self, file: &Path) -> bool {
         let directory = file.parent().unwrap_or(file);
         self.is_run_by_test_task(file)

@@ -152,11 +152,6 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
-    /// Whether the run leaves out the file with this name, because the change that it checks cannot affect the file.
-    fn is_skipped(&self, _name: &str) -> bool {
-        false
-    }
-
     /// Whether a file is excluded or belongs to tests.
     fn is_excluded_or_test(&self, _file: &Path) -> bool {
         false

@@ -57,7 +57,7 @@ impl FileReferences {
     }
 }
 
-pub(super) fn quoted_paths(text: &[u8]) -> impl Iterator<Item = String> {
+fn quoted_paths(text: &[u8]) -> impl Iterator<Item = String> {
     let ends = EXTENSIONS
         .into_iter()
         .flat_map(move |extension| memmem::find_iter(text, extension).map(move |at| at + extension.len()));

@@ -13,11 +13,7 @@
 mod bindings;
 mod build;
 mod callers;
-#[cfg(feature = "system")]
-mod changed_source;
 mod clients;
-#[cfg(feature = "system")]
-mod connected_modules;
 mod constants;
 mod desugar;
 mod eval;
@@ -54,8 +50,6 @@ pub(crate) use self::clients::{
     is_property_source, may_have_unseen_reader, mentions_kafka,
 };
 pub(crate) use self::literals::{Fragment, Literals};
-#[cfg(feature = "system")]
-pub(crate) use self::{changed_source::ChangedSource, connected_modules::files_of_unconnected_modules};
 pub(crate) use self::{
     file_references::{FileReferences, has_placeholder_in_code, main_code_contains},
     keys::is_delivery_key,

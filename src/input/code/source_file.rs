@@ -86,11 +86,6 @@ impl SourceFile {
         self.has_marker || self.source.contains_any(&["afka", "reactive.messaging"])
     }
 
-    /// Whether the file may configure a client, and the run has not left it out as a test.
-    pub(super) fn needs_evaluation(&self, files: &Files) -> bool {
-        self.has_marker && !(self.is_test && files.project().is_skipped(self.source.name()))
-    }
-
     /// Returns the names in the file's imports. On the JVM, these are classes, members and wildcard-imported
     /// packages.
     pub(super) fn imported_names(&self) -> Vec<&[u8]> {
@@ -127,12 +122,12 @@ impl SourceFile {
     }
 
     /// Returns the reason why a file that may configure a client cannot be checked, if any.
-    pub(super) fn reason_to_skip(&self, files: &Files) -> Option<Gap> {
+    pub(super) fn reason_to_skip(&self) -> Option<Gap> {
         let text = self.source.bytes();
         if text.len() > SIZE_LIMIT.max {
             return imports_client_library(self.front_end, text).then(|| SIZE_LIMIT.exceeded());
         }
-        let is_unparsed = self.needs_evaluation(files) && self.unit().is_none();
+        let is_unparsed = self.has_marker && self.unit().is_none();
         is_unparsed.then(|| {
             Gap::new(GapKind::SOURCE_CODE, "source code", "the parser cannot recover from a syntax error")
         })

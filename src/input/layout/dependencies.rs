@@ -209,7 +209,7 @@ pub(crate) fn modules_sharing_settings(module: &Path, files: &Files) -> Vec<Path
 }
 
 /// Whether a module has one of the usual directories of JVM code.
-pub(crate) fn has_main_code(module: &Path, files: &Files) -> bool {
+fn has_main_code(module: &Path, files: &Files) -> bool {
     let main = module.join(MAIN_SOURCES);
     ["java", "kotlin", "scala"]
         .into_iter()

@@ -46,9 +46,9 @@ pub(crate) use bases::{
 };
 pub(crate) use build_files::{BuildFiles, parse_gradle_properties};
 pub(crate) use catalog::Catalog;
-pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself, modules_sharing_settings};
 #[cfg(feature = "tree-sitter")]
-pub(crate) use dependencies::{has_main_code, runtime_modules};
+pub(crate) use dependencies::runtime_modules;
+pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself, modules_sharing_settings};
 pub(crate) use dependency::{Dependency, is_well_known_group};
 pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, has_extension, has_format_extension,

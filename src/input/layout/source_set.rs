@@ -30,7 +30,7 @@ impl<'p> SourceSet<'p> {
     }
 
     /// Returns the directory of a source set's code or resources, such as `src/main/java`, at or above `directory`.
-    pub(crate) fn language_directory(directory: &'p Path) -> Option<&'p Path> {
+    fn language_directory(directory: &'p Path) -> Option<&'p Path> {
         if !may_be_in_src(directory) {
             return None;
         }

@@ -16,6 +16,4 @@ pub(crate) use defaults::may_override;
 pub(crate) use module_search::search_module;
 pub(crate) use owner::{Owner, includes, service_of};
 pub(crate) use reach::{OwnedLine, Reach};
-#[cfg(all(feature = "system", feature = "tree-sitter"))]
-pub(crate) use search::may_set_names;
 pub(crate) use search::{ProjectSearch, signs_in};

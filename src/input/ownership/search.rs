@@ -54,7 +54,7 @@ fn search_once(source: &Source, path: &str, keys: &[&'static str]) -> Vec<Sign> 
 }
 
 /// Whether the search for names reads a file. Most source code only reads variables and properties.
-pub(crate) fn may_set_names(source: &Source) -> bool {
+fn may_set_names(source: &Source) -> bool {
     let name = source.file_name();
     !is_read_as_code(name)
         || is_module_file(name)

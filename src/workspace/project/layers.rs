@@ -251,17 +251,6 @@ impl Project {
         }
         blocks
     }
-
-    /// Whether a block can get a warning that only a check of all clients finds: a pipeline, declared files, a
-    /// requirement for some profiles, or `client-from`.
-    pub(crate) fn has_blocks_that_need_all_clients(&self) -> bool {
-        self.enclosing_layers().any(|(_, layer)| {
-            !layer.config.pipelines.is_empty()
-                || !layer.properties.is_empty()
-                || layer.requires_profiles
-                || layer.client_from().is_some()
-        })
-    }
 }
 
 fn index_pipelines(pipelines: &[Spanned<Pipeline>], directory: &Path) -> HashMap<PathBuf, Vec<usize>> {

@@ -27,7 +27,6 @@ pub(crate) mod review;
 mod set_up;
 mod several_clients;
 mod shared_ids;
-mod shortcut;
 mod sparse_checkout;
 mod split_files;
 mod staged;

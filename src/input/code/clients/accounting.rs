@@ -12,7 +12,7 @@ use crate::{
             ir::{CompilationUnit, Site},
             keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
             module::Module,
-            package_names::PackageSearch,
+            package_names::may_name_package,
             site::{CodeClient, KeyForm, Location, Write},
         },
         document::{Gap, GapKind},
@@ -63,7 +63,6 @@ impl Dependents {
             };
 
             let names: Vec<&str> = unit.declared_names().collect();
-            let Ok(package_search) = PackageSearch::new([&*unit.package]) else { continue };
             let build = module.build();
             for id in module.importers(&file.path, &unit.package, &names) {
                 let other = build.module(id);
@@ -73,7 +72,7 @@ impl Dependents {
                     && user.front_end.dialect.is_jvm == unit.dialect.is_jvm
                     && names.iter().any(|name| user.mentions(name, |_| true))
                     // Unrelated services often have a class of the same name.
-                    && (!unit.dialect.is_jvm || !package_search.find(&user.source).is_empty())
+                    && (!unit.dialect.is_jvm || may_name_package(&user.source, &unit.package))
                 {
                     user_by_root.insert(&other.root, user.source.clone());
                 }

@@ -284,7 +284,7 @@ fn default_clients(module: &Module<'_>, usage: &FrameworkUsage) -> Option<Vec<La
 fn file_level_gaps(module: &Module<'_>, scanned: &[ScannedFile<'_>]) -> Vec<(Source, Gap)> {
     let mut gaps = libraries::alias_gaps(module);
     for file in &*module.sources {
-        gaps.extend(file.reason_to_skip(module.files).map(|gap| (file.source.clone(), gap)));
+        gaps.extend(file.reason_to_skip().map(|gap| (file.source.clone(), gap)));
     }
     for ScannedFile { file, evaluation, .. } in scanned {
         gaps.extend(evaluation.exceeded.map(|limit| (file.source.clone(), limit.exceeded())));

@@ -52,4 +52,3 @@ pub(crate) use self::{
     environments::{clients_in_environments, mentions_kafka},
     spring::{ApplicationsWithCode, framework_clients, is_property_source},
 };
-pub(super) use self::{property_reads::spring_names_in, wiring::words_in};

@@ -136,7 +136,7 @@ impl SpringNames {
 }
 
 /// Returns the names under `spring` that a file quotes, in [`relaxed_name`] form.
-pub(in crate::input::code) fn spring_names_in(source: &Source) -> Vec<String> {
+fn spring_names_in(source: &Source) -> Vec<String> {
     let Some(text) = code_with(source, &["spring."]) else { return Vec::new() };
     let read = text.match_indices("spring.").flat_map(|(at, _)| names_read_at(&text, at));
     read.map(|name| relaxed_name(&name)).collect()

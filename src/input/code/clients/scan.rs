@@ -127,8 +127,7 @@ pub(super) fn scan<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
 }
 
 fn evaluate_all<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
-    let marked: Vec<&SourceFile> =
-        module.sources.iter().filter(|file| file.needs_evaluation(module.files)).collect();
+    let marked: Vec<&SourceFile> = module.sources.iter().filter(|file| file.has_marker).collect();
     parse_all(&marked);
 
     let mut scanned = Vec::new();

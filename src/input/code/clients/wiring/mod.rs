@@ -21,7 +21,6 @@ mod transaction_managers;
 mod unread_libraries;
 mod visibility;
 
-pub(in crate::input::code) use self::visibility::words_in;
 pub(super) use self::{
     ack_parameters::UnfilledAckParameters,
     activation::Activation,

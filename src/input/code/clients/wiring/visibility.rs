@@ -186,7 +186,7 @@ impl WordsByModule {
 
 /// Returns the [`WORDS`] in a file. A bean method that returns a factory counts as a use of its default class, because
 /// a helper may construct it.
-pub(in crate::input::code) fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
+fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
     let code = LazyCell::new(|| without_comments(file.source.file_name(), file.source.bytes()));
     WORDS.into_iter().filter(move |word| {
         let is_in_code = file.source.contains_any(&[word]) && code.contains(word);
