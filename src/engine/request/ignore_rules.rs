@@ -7,7 +7,7 @@ use std::{
 
 use ignore::{
     Match,
-    gitignore::{Gitignore, GitignoreBuilder},
+    gitignore::{Gitignore, GitignoreBuilder, gitconfig_excludes_path},
 };
 
 use crate::{base::source::normalize_path, base::vfs::FileSystem, workspace::git::repository_root_in};
@@ -43,8 +43,9 @@ impl IgnoreRules {
     fn of_user(directory: &Path, file_system: &dyn FileSystem) -> Self {
         // As in git, the home directory comes from the environment only. A static binary cannot look it up safely.
         let has_home = cfg!(not(unix)) || std::env::var_os("HOME").is_some_and(|home| !home.is_empty());
-        let user =
-            (has_home && file_system.is_on_disk()).then(|| GitignoreBuilder::new(directory).build_global().0);
+        let path = if has_home && file_system.is_on_disk() { gitconfig_excludes_path() } else { None };
+        let user = path
+            .and_then(|path| read_patterns(directory, &normalize_path(directory.join(path)), file_system));
         Self::default().with_patterns(IgnoreFile::User, user)
     }
 
@@ -144,7 +145,8 @@ fn read_patterns(root: &Path, path: &Path, file_system: &dyn FileSystem) -> Opti
 /// it.
 fn git_directory(root: &Path, file_system: &dyn FileSystem) -> PathBuf {
     let follow = |directory: &Path, name: &str, prefix: &str| {
-        let text = String::from_utf8(file_system.read(&directory.join(name)).ok()?).ok()?;
+        let path = Some(directory.join(name)).filter(|path| file_system.is_file(path))?;
+        let text = String::from_utf8(file_system.read(&path).ok()?).ok()?;
         Some(normalize_path(directory.join(text.strip_prefix(prefix)?.trim_end())))
     };
     let git_dir = follow(root, ".git", "gitdir: ").unwrap_or_else(|| root.join(".git"));
