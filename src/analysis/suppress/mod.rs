@@ -11,6 +11,7 @@
 //! `requirement-not-met:idempotent`. A reason that starts with `until=2027-03-31` ends after that day.
 
 mod add;
+pub(crate) mod calendar;
 mod comment;
 mod filter;
 mod index;

@@ -1,6 +1,8 @@
 //! The reason for an exception, and the day on which it ends.
 
-use jiff::{Timestamp, civil::Date, tz::TimeZone};
+use jiff::civil::Date;
+
+use super::calendar::is_over;
 
 /// The start of a reason that gives a last day.
 const UNTIL: &str = "until=";
@@ -29,7 +31,7 @@ impl Terms {
     }
 
     pub(crate) fn has_ended(&self) -> bool {
-        self.until.is_some_and(|day| is_over(day, Timestamp::now()))
+        self.until.is_some_and(is_over)
     }
 
     /// Returns the remark for a finding that the exception no longer covers.
@@ -37,10 +39,6 @@ impl Terms {
         let day = self.until?;
         self.has_ended().then(|| format!("its exception ended on {day}"))
     }
-}
-
-fn is_over(day: Date, now: Timestamp) -> bool {
-    day < TimeZone::UTC.to_datetime(now).date()
 }
 
 fn without_separators(text: &str) -> &str {
@@ -52,14 +50,6 @@ mod tests {
     use jiff::civil::date;
 
     use super::*;
-
-    #[test]
-    fn a_day_lasts_until_midnight_in_utc() {
-        let is_over_at = |time: &str| is_over(date(2027, 3, 31), time.parse().unwrap());
-        assert!(!is_over_at("2027-03-31T23:59:59Z"));
-        assert!(!is_over_at("2027-04-01T01:00:00+02:00"));
-        assert!(is_over_at("2027-04-01T00:00:00Z"));
-    }
 
     #[test]
     fn only_the_start_of_a_reason_gives_a_date() {
