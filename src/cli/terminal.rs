@@ -38,6 +38,8 @@ pub struct Terminal {
     pub(crate) arguments: Vec<String>,
     /// The notes that are printed last, when the terminal is dropped.
     closing_notes: Vec<String>,
+    /// The number of notes, warnings and errors that were printed.
+    message_count: usize,
     err_color: bool,
     /// The wrap width for standard error. `None` when writing to a log, to keep messages searchable.
     err_width: Option<usize>,
@@ -66,6 +68,7 @@ impl Terminal {
             report_file: None,
             arguments: Vec::new(),
             closing_notes: Vec::new(),
+            message_count: 0,
             suggest_subcommand,
         }
     }
@@ -126,6 +129,7 @@ impl Terminal {
     /// errors are ignored: a closed standard error must not stop the run, and the final flush reports errors
     /// on standard output.
     fn print_message(&mut self, label: &str, color: AnsiColor, text: &str) {
+        self.message_count += 1;
         let _ = self.out.flush();
         let style = if self.err_color { color.on_default().bold() } else { Style::new() };
         let mut line = format!("{style}{label}{style:#}: {}", escaped(text));
@@ -138,6 +142,10 @@ impl Terminal {
     /// Prints a note that `--quiet` does not hide, because it says that the gate lets more pass than before.
     pub(super) fn notice(&mut self, text: &str) {
         self.print_message("note", AnsiColor::Cyan, text);
+    }
+
+    pub(super) const fn message_count(&self) -> usize {
+        self.message_count
     }
 
     /// Drops closing notes that the output already has.

@@ -89,7 +89,7 @@ pub(crate) fn verify_comments(
 ) -> Result<(), SideEffect> {
     let old = before.source();
     let name = before.source().file_name();
-    let is_yaml = is_yaml(name.as_ref()) || yaml::looks_like_yaml(old.bytes()) || yaml::is_unnamed_yaml(old);
+    let is_yaml = is_yaml(name.as_ref()) || yaml::looks_like_yaml(old) || yaml::is_unnamed_yaml(old);
     if is_yaml && !yaml::has_same_values(old, after.source()) {
         return Err(SideEffect::CommentInValue);
     }

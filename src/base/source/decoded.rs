@@ -7,7 +7,7 @@ impl Source {
     /// result also maps file offsets to offsets in the converted text.
     #[must_use]
     pub fn decoded(&self) -> DecodedText<'_> {
-        match &self.0.text {
+        match self.0.text.get() {
             Text::Utf8 { text, with_line_feeds } => {
                 let changed = with_line_feeds.get_or_init(|| {
                     lone_carriage_returns(text.as_bytes())

@@ -9,7 +9,7 @@ use std::{
 use encoding_rs::{Encoding, UTF_8};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
-use super::{Source, SourceInner, Text};
+use super::{Place, Source, SourceInner, Text, WatchedText};
 
 /// Returns the text of a file without its byte order mark. Invalid bytes become replacement characters.
 pub(crate) fn decode(bytes: &[u8]) -> Cow<'_, str> {
@@ -27,16 +27,21 @@ pub(crate) fn is_utf16(bytes: &[u8]) -> bool {
 }
 
 impl Source {
+    pub(crate) fn is_utf16(&self) -> bool {
+        self.has(b"\xff\xfe", Place::Start) || self.has(b"\xfe\xff", Place::Start)
+    }
+
     /// Converts a UTF-16 file to UTF-8, and returns any other file unchanged. A converted file cannot be
     /// written back.
     pub(crate) fn decode_utf16(self) -> Self {
-        if !is_utf16(self.bytes()) {
+        if !self.is_utf16() {
             return self;
         }
 
+        let text = Text::Utf8 { text: decode(self.bytes()).into_owned(), with_line_feeds: OnceLock::new() };
         Self(Arc::new(SourceInner {
             name: self.name().into(),
-            text: Text::Utf8 { text: decode(self.bytes()).into_owned(), with_line_feeds: OnceLock::new() },
+            text: WatchedText::new(text, None),
             checkpoints: OnceLock::new(),
             line_numbers: Box::default(),
             utf16_original: Some(self),
@@ -45,7 +50,8 @@ impl Source {
 
     /// Whether the first character comes with a NUL byte, as ASCII does in UTF-16 without a byte order mark.
     pub(crate) fn starts_with_nul_byte(&self) -> bool {
-        matches!(self.bytes(), [0, b'\t'..=b'~', ..] | [b'\t'..=b'~', 0, ..])
+        self.has("\0", Place::Anywhere)
+            && matches!(self.bytes(), [0, b'\t'..=b'~', ..] | [b'\t'..=b'~', 0, ..])
     }
 
     /// The file as it is on disk, if [`decode_utf16`](Self::decode_utf16) converted it.

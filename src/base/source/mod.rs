@@ -4,16 +4,26 @@ mod decoded;
 mod encoding;
 mod escape;
 mod file_span;
+mod key_index;
 mod path;
+pub(crate) mod query;
+pub(crate) mod search;
 mod span;
 pub(crate) mod steps;
 mod utf8;
+pub(crate) mod watched;
 
 use std::borrow::Cow;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 pub use self::file_span::FileSpan;
+use self::watched::{Decoded, Text, TextUse, WatchedText};
+pub(crate) use self::{
+    key_index::KeyIndex,
+    query::Place,
+    search::{KeyProbe, Probe},
+};
 pub use decoded::DecodedText;
 pub(crate) use encoding::{decode, decode_stream, is_utf16};
 pub use escape::{escaped, is_unsafe, push_escaped};
@@ -40,7 +50,7 @@ pub struct Source(Arc<SourceInner>);
 
 struct SourceInner {
     name: String,
-    text: Text,
+    text: WatchedText,
     /// The line index, with one checkpoint every `STEP` bytes. It stays small even for a file of only line
     /// breaks, and keeps lookups fast for lines of any length.
     checkpoints: OnceLock<Vec<LineCheckpoint>>,
@@ -61,32 +71,24 @@ struct LineCheckpoint {
     continuations: usize,
 }
 
-enum Text {
-    Utf8 { text: String, with_line_feeds: OnceLock<Option<String>> },
-    Latin1 { bytes: Vec<u8>, decoded: OnceLock<Decoded> },
-}
-
-/// The contents of an ISO-8859-1 file, converted to UTF-8.
-struct Decoded {
-    text: String,
-    /// The number of non-ASCII bytes before every `STEP`th offset of the file. Each takes two bytes in
-    /// `text`.
-    non_ascii_counts: Vec<usize>,
-}
-
 const STEP: usize = 1024;
 
 impl Source {
     /// Creates a source from a file's raw bytes. `name` is the display path, with `/` separators.
     #[must_use]
     pub fn new(name: impl Into<String>, bytes: Vec<u8>) -> Self {
+        Self::watched(name, bytes, None)
+    }
+
+    /// Like [`Self::new`], but notes in `usage` how the text is used.
+    pub(crate) fn watched(name: impl Into<String>, bytes: Vec<u8>, usage: Option<Arc<TextUse>>) -> Self {
         let text = match String::from_utf8(bytes) {
             Ok(text) => Text::Utf8 { text, with_line_feeds: OnceLock::new() },
             Err(e) => Text::Latin1 { bytes: e.into_bytes(), decoded: OnceLock::new() },
         };
         Self(Arc::new(SourceInner {
             name: name.into(),
-            text,
+            text: WatchedText::new(text, usage),
             checkpoints: OnceLock::new(),
             line_numbers: Box::default(),
             utf16_original: None,
@@ -98,7 +100,7 @@ impl Source {
         let text = Text::Utf8 { text, with_line_feeds: OnceLock::new() };
         Self(Arc::new(SourceInner {
             name: name.into(),
-            text,
+            text: WatchedText::new(text, None),
             checkpoints: OnceLock::new(),
             line_numbers: line_numbers.into(),
             utf16_original: None,
@@ -118,31 +120,16 @@ impl Source {
         memchr::memrchr(b'/', name.as_bytes()).map_or(name, |slash| &name[slash + 1..])
     }
 
-    /// Whether the file contains one of these strings.
-    pub(crate) fn contains_any(&self, needles: &[&str]) -> bool {
-        /// The length below which preparing a `memmem` search costs more than it saves.
-        const MIN_MEMMEM_LEN: usize = 2048;
-        match &self.0.text {
-            Text::Utf8 { text, .. } if text.len() < MIN_MEMMEM_LEN => {
-                needles.iter().any(|needle| text.contains(needle))
-            }
-            _ => needles.iter().any(|needle| memchr::memmem::find(self.bytes(), needle.as_bytes()).is_some()),
-        }
-    }
-
     /// The bytes as they are on disk.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
-        match &self.0.text {
-            Text::Utf8 { text, .. } => text.as_bytes(),
-            Text::Latin1 { bytes, .. } => bytes,
-        }
+        self.0.text.get().bytes()
     }
 
     /// Returns the detected character encoding.
     #[must_use]
     pub fn encoding(&self) -> Encoding {
-        match self.0.text {
+        match self.0.text.get() {
             Text::Utf8 { .. } => Encoding::Utf8,
             Text::Latin1 { .. } => Encoding::Latin1,
         }
@@ -152,7 +139,7 @@ impl Source {
     /// character boundary.
     #[must_use]
     pub fn text(&self, span: Span) -> Cow<'_, str> {
-        match &self.0.text {
+        match self.0.text.get() {
             Text::Utf8 { text, .. } => {
                 let Span { start, end } = self.whole_characters(span);
                 Cow::Borrowed(&text[start..end])
@@ -171,7 +158,7 @@ impl Source {
     /// Moves both ends of a span back to a character boundary or the end of the file.
     #[must_use]
     pub fn whole_characters(&self, span: Span) -> Span {
-        let Text::Utf8 { text, .. } = &self.0.text else { return span };
+        let Text::Utf8 { text, .. } = self.0.text.get() else { return span };
         let start = char_boundary(text, span.start);
         Span::new(start, char_boundary(text, span.end).max(start))
     }
@@ -180,7 +167,7 @@ impl Source {
     #[must_use]
     #[inline]
     pub fn borrowed_text(&self, span: Span) -> Option<&str> {
-        if let Text::Utf8 { text, .. } = &self.0.text
+        if let Text::Utf8 { text, .. } = self.0.text.get()
             && let Some(text) = text.get(span.start..span.end)
         {
             return Some(text);
@@ -285,7 +272,7 @@ impl Source {
         let line = self.line_at(offset);
         let start = self.line_start(offset);
 
-        let column = 1 + match &self.0.text {
+        let column = 1 + match self.0.text.get() {
             Text::Latin1 { .. } => offset - start,
             Text::Utf8 { text, .. } => {
                 let continuations = if offset - start < STEP {

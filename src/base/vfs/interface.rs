@@ -7,7 +7,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::base::source::file_name;
+use crate::base::source::{Source, file_name};
 
 /// The maximum size of a file to read, in bytes.
 pub const MAX_FILE_SIZE: u64 = 16 << 20;
@@ -25,6 +25,11 @@ pub trait FileSystem: Debug + Send + Sync + RefUnwindSafe {
     /// [`FileKind::File`].
     fn read_listed(&self, path: &Path) -> io::Result<Vec<u8>> {
         self.read(path)
+    }
+
+    /// Like [`Self::read`], but returns the contents under a display name.
+    fn read_source(&self, path: &Path, name: &str) -> io::Result<Source> {
+        Ok(Source::new(name, self.read(path)?))
     }
 
     /// Lists a directory, sorted by path. A link to a directory is [`FileKind::Other`], so that recursion
@@ -56,7 +61,7 @@ pub trait FileSystem: Debug + Send + Sync + RefUnwindSafe {
 }
 
 /// The type of a file system entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FileKind {
     /// A regular file.
     File,
@@ -67,7 +72,7 @@ pub enum FileKind {
 }
 
 /// An entry of a directory.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct DirEntry {
     /// The full path of the entry.
     pub path: PathBuf,

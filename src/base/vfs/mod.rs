@@ -13,4 +13,6 @@ pub(crate) use disk_case::DiskCase;
 pub use interface::{DirEntry, FileKind, FileSystem, MAX_FILE_SIZE};
 pub(crate) use listing_cache::{ListingCache, Listings};
 pub use memory::Memory;
+#[cfg(feature = "system")]
+pub(crate) use recording::Access;
 pub use recording::Recording;

@@ -70,7 +70,11 @@ pub(super) fn run(args: &mut CheckArgs, terminal: &mut Terminal) -> Result<Statu
     if check.diff_base.is_some() {
         unchanged::enable();
     }
-    let mut run = check.run_with_options(run_options(args, &targets), terminal)?;
+    let earlier_messages = terminal.message_count();
+    let Some((mut run, record)) = check.run_unless_skipped(run_options(args, &targets), terminal)? else {
+        output::write_empty(&targets)?;
+        return Ok(Status::Clean);
+    };
 
     withhold_piped_log(&mut run, terminal);
     // Report the fixes before the cap, so that their counts include every finding. Statistics need them all too.
@@ -91,8 +95,15 @@ pub(super) fn run(args: &mut CheckArgs, terminal: &mut Terminal) -> Result<Statu
     }
 
     let status = exit_status(&run);
+    // A message about an untouched file must appear on the next commit too.
+    if let Some(record) = &record
+        && status == Status::Clean
+        && terminal.message_count() == earlier_messages
+    {
+        record.keep();
+    }
     // The process is about to exit, so skip freeing the memory of thousands of files.
-    mem::forget(run);
+    mem::forget((run, record));
     Ok(status)
 }
 

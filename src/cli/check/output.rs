@@ -80,6 +80,11 @@ pub(super) fn write(
     Ok(())
 }
 
+/// Writes the text report of a run that has nothing to show. A file must not keep an earlier report.
+pub(super) fn write_empty(targets: &[FormatSpec]) -> Result<(), CliError> {
+    targets.iter().flat_map(|target| &target.file).try_for_each(|path| write_to_file(path, true, |_| Ok(())))
+}
+
 /// Prints the notes that stand in for a summary. If the terminal gets a summary, drops the notes that it would repeat.
 fn emit_summary_notes(args: &CheckArgs, targets: &[FormatSpec], run: &Run, terminal: &mut Terminal) {
     let verdict = verdict(args, run, &run.report);

@@ -3,7 +3,7 @@
 //! The command line, the language server and the library all reach `Check::run_all_steps`. A build without the `system`
 //! feature has no git and writes no files, so it uses the shorter `run_request` in `entry.rs`.
 
-use std::{collections::HashSet, sync::Arc};
+use std::{collections::HashSet, path::PathBuf, sync::Arc};
 
 use crate::{
     analysis::{
@@ -45,8 +45,11 @@ use crate::{
     },
     input::client::EvidenceLevel,
     kafka::Role,
-    workspace::git::WorkTree,
+    workspace::git::{Snapshot, WorkTree},
 };
+
+/// A repository, and the files of it that a run sees.
+pub(super) type TrackedFiles = (Arc<WorkTree>, Arc<Snapshot>);
 
 impl Check {
     /// Checks files on disk, with the options that only the commands have.
@@ -55,8 +58,8 @@ impl Check {
         options: RunOptions,
         notices: &mut dyn Notices,
     ) -> Result<Run, Error> {
-        let request = self.find_files(options, notices)?;
-        self.run_all_steps(request, notices)
+        let tracked = self.tracked_files(&options)?;
+        self.run_all_steps(&mut self.find_files(tracked, options, notices)?, notices)
     }
 
     pub(in crate::engine) fn run_request(
@@ -65,7 +68,7 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Result<Run, Error> {
         request.lookup = request.lookup.with_options(self.complete_options(RunOptions::default()));
-        self.run_all_steps(request, notices)
+        self.run_all_steps(&mut request, notices)
     }
 
     /// Returns `options` with those that follow from the check's own.
@@ -77,28 +80,32 @@ impl Check {
     }
 
     /// Turns the requested files into the result of the run.
-    fn run_all_steps(&self, mut request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
+    pub(super) fn run_all_steps(
+        &self,
+        request: &mut FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<Run, Error> {
         if let Some(revision) = &self.diff_base {
-            include_base_layout(revision, &self.scope, &self.brokers, &mut request);
+            include_base_layout(revision, &self.scope, &self.brokers, request);
         }
-        let (mut pass, context) = self.first_pass(&request, notices)?;
+        let (mut pass, context) = self.first_pass(request, notices)?;
 
         // Edit the files. A step that writes them returns a new pass, which describes the edited files.
         if self.fixes.which.is_some() {
-            self.keep_reported_findings(&mut pass, &request, &context)?;
+            self.keep_reported_findings(&mut pass, request, &context)?;
         }
-        pass = self.fix(pass, &mut request, &context, notices)?;
-        pass = self.add_suppression_comments(pass, &mut request, &context, notices)?;
+        pass = self.fix(pass, request, &context, notices)?;
+        pass = self.add_suppression_comments(pass, request, &context, notices)?;
 
-        let comparison = self.drop_known_findings(&mut pass, &request, &context, notices)?;
+        let comparison = self.drop_known_findings(&mut pass, request, &context, notices)?;
         if self.diff_base.is_some() {
-            fixes::remove_declined(&mut pass, &request, &context)?;
+            fixes::remove_declined(&mut pass, request, &context)?;
         }
-        if self.requires_nothing(&pass, &request) {
+        if self.requires_nothing(&pass, request) {
             notices.error(&Error::NothingRequired);
             pass.run.incomplete = true;
         }
-        Ok(self.build_result(pass, comparison, &request, notices))
+        Ok(self.build_result(pass, comparison, request, notices))
     }
 
     /// Whether `--require` was given for directories without a producer or consumer. A comparison or a list of files may have none,
@@ -132,18 +139,16 @@ impl Check {
         Ok(comparison)
     }
 
-    /// Finds the files to check, on the disk or among those that git tracks.
-    fn find_files(&self, options: RunOptions, notices: &mut dyn Notices) -> Result<FileRequest, Error> {
-        let in_work_tree = WorkTreeOptions {
-            here: &self.scope.here,
-            reads_index: options.reads_index,
-            config: self.scope.config.as_deref(),
-            baseline: self.baselines.known.as_deref(),
-        };
-        let work_tree = if options.tracked_only { Some(Arc::new(in_work_tree.open()?)) } else { None };
-        let file_system: Arc<dyn FileSystem> = match &work_tree {
-            Some(work_tree) => self.tracked_files(work_tree, &options)?,
-            None => Arc::new(Disk),
+    /// Finds the files to check, among the `tracked` ones or else on the disk.
+    pub(super) fn find_files(
+        &self,
+        tracked: Option<TrackedFiles>,
+        options: RunOptions,
+        notices: &mut dyn Notices,
+    ) -> Result<FileRequest, Error> {
+        let (work_tree, file_system): (_, Arc<dyn FileSystem>) = match tracked {
+            Some((work_tree, files)) => (Some(work_tree), files),
+            None => (None, Arc::new(Disk)),
         };
 
         // With a record of its inputs, a comparison can skip a base revision in which none of them differs.
@@ -156,22 +161,34 @@ impl Check {
         Ok(request)
     }
 
-    /// Returns the files that git tracks, and the untracked ones that the user named or a render needs.
-    fn tracked_files(
-        &self,
-        work_tree: &WorkTree,
-        options: &RunOptions,
-    ) -> Result<Arc<dyn FileSystem>, Error> {
+    /// Returns the absolute paths that the command line names.
+    pub(super) fn named_paths(&self) -> impl Iterator<Item = PathBuf> {
         let of_flags = [&self.scope.config, &self.brokers.file, &self.baselines.known];
-        let named = self.scope.paths.iter().chain(of_flags.into_iter().flatten());
-        let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
+        self.scope.paths.iter().chain(of_flags.into_iter().flatten()).map(|path| self.scope.here.join(path))
+    }
+
+    /// Returns the files that git tracks, and the untracked ones that the user named or a render needs. `None` if the run
+    /// reads all files on the disk.
+    pub(super) fn tracked_files(&self, options: &RunOptions) -> Result<Option<TrackedFiles>, Error> {
+        if !options.tracked_only {
+            return Ok(None);
+        }
+        let in_work_tree = WorkTreeOptions {
+            here: &self.scope.here,
+            reads_index: options.reads_index,
+            config: self.scope.config.as_deref(),
+            baseline: self.baselines.known.as_deref(),
+        };
+        let work_tree = in_work_tree.open()?;
+
+        let mut tracked = work_tree.tracked_files(self.named_paths())?;
         if options.reads_index && self.scope.config.is_none() && !self.scope.isolated {
-            reject_unadded_policy(work_tree, &tracked, &self.scope.here)?;
+            reject_unadded_policy(&work_tree, &tracked, &self.scope.here)?;
         }
         if options.renderer.is_some() {
-            reveal_downloads(work_tree, &mut tracked);
+            reveal_downloads(&work_tree, &mut tracked);
         }
-        Ok(Arc::new(tracked))
+        Ok(Some((Arc::new(work_tree), Arc::new(tracked))))
     }
 
     /// Applies `--add-suppressions`, and checks the files again with their new comments.

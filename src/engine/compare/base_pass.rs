@@ -6,6 +6,7 @@ use std::{
     sync::Arc,
 };
 
+use super::dependencies::Dependencies;
 use crate::{
     analysis::report::BaselineRoot,
     base::{
@@ -32,9 +33,6 @@ use crate::{
         project::{FILE_NAME, Layer},
     },
 };
-
-/// The extensions of documents and images. No reader looks for them in a directory listing.
-const DOCUMENT_EXTENSIONS: [&str; 9] = ["adoc", "gif", "jpeg", "jpg", "md", "pdf", "png", "rst", "svg"];
 
 /// A check of an earlier commit. Its paths are spelled as in the current check.
 pub(crate) struct BasePass {
@@ -137,35 +135,17 @@ impl<'a> History<'a> {
     /// Whether anything that the current check read, listed or looked for may be different in `revision`.
     fn may_differ(&self, revision: &Revision) -> bool {
         let old = &revision.files;
-        let lookup = &self.request.lookup;
-        let Some(recordings) = &self.request.recordings else { return true };
-        let now = &*lookup.file_system;
+        let Some(recording) = &self.request.recording else { return true };
+        if !self.scope.given.is_empty()
+            || self.request.lookup.roots.iter().any(|root| old.path_in_repository(root).is_none())
+        {
+            return true;
+        }
 
-        let mut replaced: Vec<PathBuf> = recordings
-            .iter()
-            .flat_map(|recording| recording.paths_where(|path| old.replaces(path)))
-            .collect();
-        // Baselines and policies are compared later, so they may not have been read yet.
-        let is_policy = |path: &&PathBuf| path.extension().is_some_and(|end| end == "json" || end == "toml");
-        replaced.extend(revision.changed.iter().filter(is_policy).cloned());
-
-        // A document that comes or goes only matters if its directory does too.
-        let changes_listing = |path: &PathBuf| match (old.kind(path), now.kind(path)) {
-            (None, Some(FileKind::File)) | (Some(FileKind::File), None) if is_document(path) => {
-                path.parent().is_some_and(|directory| old.kind(directory) != now.kind(directory))
-            }
-            (old, now) => old != now,
-        };
-        let has_same_content =
-            |path: &Path| old.read(path).is_ok_and(|old| now.read(path).is_ok_and(|now| old == now));
-        let changes_content =
-            |path: &PathBuf| old.kind(path).or(now.kind(path)).is_some() && !has_same_content(path);
-
-        revision.has_hidden_changes
-            || !self.scope.given.is_empty()
-            || lookup.roots.iter().any(|root| old.path_in_repository(root).is_none())
-            || revision.changed.iter().any(changes_listing)
-            || replaced.iter().any(changes_content)
+        let accesses = recording.accesses();
+        let replaced = accesses.iter().filter(|(path, _)| old.replaces(path));
+        let dependencies = Dependencies::new(replaced, recording.looked_up_keys(), old);
+        dependencies.may_differ(revision, recording.unrecorded(), &self.scope.here)
     }
 
     fn check_revision(&self, commit: &str, revision: Revision, run: &Run) -> Result<BasePass, Error> {
@@ -317,13 +297,6 @@ impl<'a> History<'a> {
             .filter_map(|(from, to)| Some(((*old.get(from)?).clone(), (*now.get(to)?).clone())))
             .collect()
     }
-}
-
-pub(super) fn is_document(path: &Path) -> bool {
-    DOCUMENT_EXTENSIONS.iter().any(|extension| path.extension().unwrap_or_default() == *extension)
-        && !is_candidate(file_name(path))
-        && !file_name(path).starts_with("Dockerfile")
-        && !file_name(path).starts_with("env.")
 }
 
 /// Returns the configuration files that apply to the files of a run.

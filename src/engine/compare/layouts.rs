@@ -25,13 +25,15 @@ pub(crate) fn include_base_layout(
 
     // The current settings of the project decide for both, so an added block takes its files out of both layouts.
     let lookup = &request.lookup;
+    let now = request.recording.as_ref().map_or(&*lookup.file_system, |recording| recording.unrecorded());
     let has_other_layout = base.changed.iter().any(|path| {
-        is_properties(file_name(path))
-            || (lookup.file_system.is_directory(path) != base.files.is_directory(path))
+        (is_properties(file_name(path)) && base.files.read(path).ok() != now.read(path).ok())
+            || (now.is_directory(path) != base.files.is_directory(path))
     });
     let earlier = has_other_layout.then(|| lookup.with_file_system(Arc::new(base.files)));
 
     let paths: Vec<_> = request.inputs.iter().map(|input| lookup.absolute(&input.shown)).collect();
     let revisions: Vec<_> = [lookup].into_iter().chain(&earlier).collect();
+    request.reads_base = has_other_layout;
     request.lookup.compared_layouts = Some(layouts_of_revisions(&paths, &revisions));
 }

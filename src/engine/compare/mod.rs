@@ -42,6 +42,8 @@
 //!
 //! # The other modules
 //!
+//! - `dependencies` decides whether a changed file can matter. If none does, the base gets no pass. `record` keeps that
+//!   knowledge for the next commit, so that the quiet hook can skip the current pass too.
 //! - `changes` runs steps 4 to 7, together with the checks that need no pair of rows.
 //! - `old_files` and `changed_files` give the texts of both revisions, and `loss_comments` tells which comments are new.
 //! - `placeholder_reasons` voids a new comment whose reason is still `REASON`.
@@ -63,10 +65,12 @@ mod baseline_moves;
 mod blame;
 mod changed_files;
 mod changed_lines;
+mod changed_text;
 mod changes;
 pub(super) mod client_pairs;
 mod connection_changes;
 mod deleted_logins;
+mod dependencies;
 pub(super) mod diff_base;
 mod exactly_once;
 mod first_clients;
@@ -89,6 +93,7 @@ mod opt_outs;
 mod pipeline_exits;
 mod placeholder_reasons;
 pub(super) mod previous_push;
+pub(crate) mod record;
 mod release_changes;
 mod replica_changes;
 mod restored_names;

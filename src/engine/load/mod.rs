@@ -19,7 +19,7 @@ mod outside_sources;
 pub(super) mod overridden;
 mod overrides;
 mod oversized;
-mod parsing;
+pub(super) mod parsing;
 pub(super) mod pipeline_members;
 mod prefix_gaps;
 pub(crate) mod reading;

@@ -15,7 +15,7 @@ use crate::{
         client::{Client, ClientEntry, ParsedFile},
         document::{Limit, unparsed_document},
         reader,
-        search::{has_client_settings, is_worth_searching},
+        search::{has_client_settings, has_trigger},
     },
     kafka::KeyId,
     model::classify::{Kind, classify},
@@ -111,7 +111,7 @@ fn scan_for_settings(path: &Path, name: &str) -> io::Result<bool> {
 }
 
 fn names_client_setting(bytes: &[u8]) -> bool {
-    is_worth_searching("", bytes) && has_client_settings(&decode(bytes))
+    has_trigger("", bytes) && has_client_settings(&decode(bytes))
 }
 
 /// Whether source code imports a client library. `None` for a file that is not in a supported language.

@@ -11,10 +11,12 @@ use super::{
     oversized::enforce_limits,
 };
 use crate::{
+    base::source::Probe,
     engine::{
         error::Error,
         request::{
             files::{self, Input},
+            logs,
             pipelines::absolute_path,
         },
     },
@@ -60,6 +62,36 @@ pub(super) struct ParsedInput {
 
 pub(super) type ParseResult = Result<Option<Box<ParsedInput>>, Box<(Input, Error)>>;
 
+pub(crate) struct ClassifiedFile {
+    file: Arc<ParsedFile>,
+    classification: Classification,
+    is_unrelated: bool,
+}
+
+/// Parses a file that belongs to no client of another file. Most such files are unrelated to Kafka.
+pub(crate) static PARSED_ALONE: Probe<ClassifiedFile> = Probe {
+    name: "parsed alone",
+    answer: |source| ClassifiedFile::new(Arc::new(logs::parse(source.clone()))),
+};
+
+impl ClassifiedFile {
+    fn new(file: Arc<ParsedFile>) -> Self {
+        let file = enforce_limits(file);
+        let classification = classify(&file);
+        let is_unrelated = classification.kind == Kind::NotKafka
+            && file.gaps().is_empty()
+            && !may_configure_librdkafka(file.whole());
+        Self { file, classification, is_unrelated }
+    }
+}
+
+/// Two versions of a file are the same to a run only if it leaves out both.
+impl PartialEq for ClassifiedFile {
+    fn eq(&self, other: &Self) -> bool {
+        self.is_unrelated && other.is_unrelated
+    }
+}
+
 impl OpenedInput {
     /// Finds a file's units, and parses it immediately if it has none. Most such files are unrelated to
     /// Kafka, so their text can be freed.
@@ -89,26 +121,26 @@ impl PendingInput {
             return Ok(None);
         }
 
-        let parse = || {
-            let unparsed = |source| Arc::new(unparsed_document(&source, Syntax::Properties).into());
-            let file = if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_parsed(&path) };
-            file.map_err(|error| files::read_error(&input, &error))
+        let read = || cache.scan(&path).map_err(|error| files::read_error(&input, &error));
+        let parse = || match cache.parsed_earlier(&path) {
+            _ if is_unparsed => Ok(Arc::new(unparsed_document(&read()?, Syntax::Properties).into())),
+            Some(file) => Ok(file),
+            None => Ok(Arc::new(logs::parse(read()?))),
         };
-        let file = match assembled {
-            Some(assembled) => assembled.into_file(parse).map(Arc::new),
-            None => parse(),
+        let classified = match assembled {
+            Some(assembled) => assembled.into_file(parse).map(Arc::new).map(ClassifiedFile::new),
+            None if is_needed || is_unparsed || cache.parsed_earlier(&path).is_some() => {
+                parse().map(ClassifiedFile::new)
+            }
+            None => read().map(|source| source.probe(&PARSED_ALONE)),
         };
-        let file = match file {
-            Ok(file) => enforce_limits(file),
+        let ClassifiedFile { file, classification, is_unrelated } = match classified {
+            Ok(classified) => classified,
             Err(error) if interest == Interest::Requested => return Err(Box::new((input, error))),
             Err(_) => return Ok(None),
         };
 
-        let classification = classify(&file);
-        let is_kept = is_needed
-            || classification.kind != Kind::NotKafka
-            || !file.gaps().is_empty()
-            || may_configure_librdkafka(file.whole());
+        let is_kept = is_needed || !is_unrelated;
         let has_only_signs =
             !is_kept && interest == Interest::Requested && !signs_in(file.source(), cache).is_empty();
         let parsed =

@@ -206,7 +206,7 @@ impl Pass {
             owners: Vec::new(),
             clients,
             unread: Vec::new(),
-            weak_values: if request.recordings.is_some() { weak_values(&inventory) } else { Vec::new() },
+            weak_values: if request.recording.is_some() { weak_values(&inventory) } else { Vec::new() },
             fits: WindowFits::default(),
             pipeline_members: boundary.members,
             renders: Arc::clone(&inventory.renders),

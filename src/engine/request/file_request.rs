@@ -42,7 +42,10 @@ pub(crate) struct FileRequest {
     /// The names of the files that their project excludes.
     pub(crate) excluded: Vec<String>,
     /// The paths that the search and the lookup have accessed, if they are recorded.
-    pub(crate) recordings: Option<Vec<Arc<Recording>>>,
+    pub(crate) recording: Option<Arc<Recording>>,
+    /// Whether the current pass also reads files of the base revision, which the recording does not show.
+    #[cfg(feature = "system")]
+    pub(crate) reads_base: bool,
     /// The state of the repository, if it was read already.
     #[cfg(feature = "system")]
     pub(crate) work_tree: Option<Arc<WorkTree>>,
@@ -55,7 +58,7 @@ impl FileRequest {
         scope: &Scope,
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
-        Self::find(file_system, scope, &mut |files| files, notices)
+        Self::find(file_system, scope, &|files| files, notices)
     }
 
     /// Like [`Self::new`], but records every path that a check of the request depends on.
@@ -64,21 +67,16 @@ impl FileRequest {
         scope: &Scope,
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
-        let mut recordings = Vec::new();
-        let mut record = |files| -> Arc<dyn FileSystem> {
-            let recording = Arc::new(Recording::new(files));
-            recordings.push(Arc::clone(&recording));
-            recording
-        };
-        let request = Self::find(file_system, scope, &mut record, notices)?;
-        Ok(Self { recordings: Some(recordings), ..request })
+        let recording = Arc::new(Recording::with_searches(Arc::clone(&file_system)));
+        let request = Self::find(file_system, scope, &|files| Arc::new(recording.wrap(files)), notices)?;
+        Ok(Self { recording: Some(recording), ..request })
     }
 
     /// Finds the files of a scope. `wrap` is applied to the file systems of the search and of the lookup.
     fn find(
         file_system: Arc<dyn FileSystem>,
         scope: &Scope,
-        wrap: &mut impl FnMut(Arc<dyn FileSystem>) -> Arc<dyn FileSystem>,
+        wrap: &dyn Fn(Arc<dyn FileSystem>) -> Arc<dyn FileSystem>,
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
         let mut overlay = Memory::over(file_system);
@@ -143,7 +141,9 @@ impl FileRequest {
             failed: false,
             all_excluded: false,
             excluded: Vec::new(),
-            recordings: None,
+            recording: None,
+            #[cfg(feature = "system")]
+            reads_base: false,
             #[cfg(feature = "system")]
             work_tree: None,
         }

@@ -19,7 +19,7 @@ use crate::{
     input::{
         layout::{SkipReason, is_copy, skip_reason},
         reader::is_candidate,
-        search::{is_searched, may_have_signs},
+        search::{HAS_TRIGGER_ON_DISK, is_searched},
     },
 };
 
@@ -261,8 +261,9 @@ fn classify_entry(file: DirEntry, file_system: &dyn FileSystem) -> Option<WalkEn
     }
     if !is_candidate(&lossy_name(&file)) {
         // A file without a reader is only searched for signs of a client.
-        let bytes = (file.kind == FileKind::File).then(|| file_system.read_listed(&file.path))?.ok()?;
-        return may_have_signs(&lossy_name(&file), &bytes).then_some(WalkEntry::File(file.path));
+        let read = || file_system.read_source(&file.path, &lossy_name(&file));
+        let source = (file.kind == FileKind::File).then(read)?.ok()?;
+        return source.probe(&HAS_TRIGGER_ON_DISK).then_some(WalkEntry::File(file.path));
     }
     if file.kind == FileKind::File || file_system.is_file(&file.path) {
         return Some(WalkEntry::File(file.path));

@@ -83,7 +83,7 @@ impl WorkTreeOptions<'_> {
                 drop(lookup.settings_for(&named_input(&file, self.here), &mut NoNotices));
             }
         }
-        let mut files = Vec::from_iter(recording.paths_where(|_| true));
+        let mut files = Vec::from_iter(recording.paths());
         files.retain(|path| is_build_file(&slash_path(path)) || lookup.directory_released_by(path).is_some());
         files
     }

@@ -295,16 +295,12 @@ impl Files {
     /// Reads a file that only one reader searches, such as source code. Its text is not kept. Instead, the file is
     /// marked as [blank](Self::is_blank) unless `is_needed` accepts it, so that it is not read again.
     #[cfg(feature = "tree-sitter")]
-    pub(crate) fn scan_once(
-        &self,
-        path: &Path,
-        is_needed: fn(&str, &[u8]) -> bool,
-    ) -> Result<Source, ReadError> {
+    pub(crate) fn scan_once(&self, path: &Path, is_needed: fn(&Source) -> bool) -> Result<Source, ReadError> {
         if let Some(cached) = self.cache.get::<Result<Source, ReadError>>(path) {
             return (*cached).clone();
         }
         let source = self.read(path)?;
-        if !is_needed(source.file_name(), source.bytes()) && !source.starts_with_nul_byte() {
+        if !is_needed(&source) && !source.starts_with_nul_byte() {
             self.cached(path, || Blank);
         }
         Ok(source)
@@ -318,12 +314,12 @@ impl Files {
     /// Frees the text of a file that is unlikely to be needed again.
     pub(crate) fn evict(&self, path: &Path) {
         if let Some(Ok(source)) = self.cache.remove::<Result<Source, ReadError>>(path).as_deref() {
-            self.cached_bytes.fetch_sub(source.bytes().len(), Ordering::Relaxed);
+            self.cached_bytes.fetch_sub(source.size_in_cache(), Ordering::Relaxed);
         }
     }
 
     fn track_size(&self, source: Source) -> Source {
-        self.cached_bytes.fetch_add(source.bytes().len(), Ordering::Relaxed);
+        self.cached_bytes.fetch_add(source.size_in_cache(), Ordering::Relaxed);
         source
     }
 
@@ -334,7 +330,7 @@ impl Files {
     }
 
     fn read(&self, path: &Path) -> Result<Source, ReadError> {
-        Ok(decode(Source::new(self.name(path), self.file_system.read(path)?)))
+        Ok(decode(self.file_system.read_source(path, &self.name(path))?))
     }
 
     /// Caches `source` as the contents of its file, unless that file is already cached.
@@ -348,9 +344,9 @@ impl Files {
         Ok(self.cached(&normalize_path(path), || (self.parse)(source)))
     }
 
-    /// Parses a file without caching the result.
-    pub(crate) fn scan_parsed(&self, path: &Path) -> Result<Arc<ParsedFile>, ReadError> {
-        self.cache.get(path).map_or_else(|| Ok(Arc::new((self.parse)(self.scan(path)?))), Ok)
+    /// Returns a file that [`Self::parsed`] has parsed already.
+    pub(crate) fn parsed_earlier(&self, path: &Path) -> Option<Arc<ParsedFile>> {
+        self.cache.get(path)
     }
 
     /// Returns the entries of a directory, sorted. Empty if it cannot be listed.
@@ -391,7 +387,7 @@ impl Files {
         }
 
         let kept = self.cached(&path, || {
-            self.derived_bytes.fetch_add(source.bytes().len(), Ordering::Relaxed);
+            self.derived_bytes.fetch_add(source.size_in_cache(), Ordering::Relaxed);
             unchanged::reuse(source, "", || derive(source))
         });
         Arc::clone(&kept)

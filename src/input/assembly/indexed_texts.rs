@@ -8,10 +8,11 @@ use std::{
     },
 };
 
-use foldhash::HashMap;
-
 use super::files::Files;
-use crate::base::{source::Source, text::is_key_char};
+use crate::base::{
+    source::{KeyIndex, KeyProbe, Source},
+    text::is_key_char,
+};
 
 /// Larger files are read again for each search, to save memory.
 const MAX_KEPT_BYTES: usize = 1 << 16;
@@ -20,17 +21,26 @@ const SEARCHES_BEFORE_INDEX: usize = 32;
 
 type Ending = [u8; 4];
 
+pub(crate) static WORD_ENDINGS: KeyProbe = KeyProbe {
+    name: "word endings",
+    for_each_key: |source, add| {
+        for ending in source.bytes().split(|byte| !is_key_char(char::from(*byte))).filter_map(ending_of) {
+            add(&ending);
+        }
+    },
+};
+
 pub(crate) struct IndexedTexts {
     texts: Vec<(PathBuf, Option<Source>)>,
     searches: AtomicUsize,
     /// The indices of the texts that have a word with each ending.
-    by_ending: OnceLock<HashMap<Ending, Vec<usize>>>,
+    by_ending: OnceLock<KeyIndex<usize>>,
 }
 
 impl IndexedTexts {
     pub(crate) fn new(sources: impl Iterator<Item = Source>, files: &Files) -> Self {
         let keep = |source: Source| {
-            let is_small = source.bytes().len() < MAX_KEPT_BYTES;
+            let is_small = source.size_in_cache() < MAX_KEPT_BYTES;
             (files.path(&source), is_small.then_some(source))
         };
         Self { texts: sources.map(keep).collect(), searches: AtomicUsize::new(0), by_ending: OnceLock::new() }
@@ -54,7 +64,7 @@ impl IndexedTexts {
         let is_worth_indexing = self.searches.fetch_add(1, Ordering::Relaxed) >= SEARCHES_BEFORE_INDEX;
         let indices = match ending_of(word.as_bytes()) {
             Some(ending) if is_worth_indexing => {
-                self.by_ending.get_or_init(|| self.index(files)).get(&ending).cloned().unwrap_or_default()
+                self.by_ending.get_or_init(|| self.index(files)).get(&ending).to_vec()
             }
             _ => (0..self.texts.len()).collect(),
         };
@@ -70,17 +80,12 @@ impl IndexedTexts {
         kept.clone().or_else(|| files.scan(path).ok())
     }
 
-    fn index(&self, files: &Files) -> HashMap<Ending, Vec<usize>> {
-        let mut by_ending = HashMap::<_, Vec<_>>::default();
+    fn index(&self, files: &Files) -> KeyIndex<usize> {
+        let mut by_ending = KeyIndex::default();
         for (index, source) in
             (0..self.texts.len()).filter_map(|index| Some((index, self.get(index, files)?)))
         {
-            for ending in source.bytes().split(|byte| !is_key_char(char::from(*byte))).filter_map(ending_of) {
-                let indices = by_ending.entry(ending).or_default();
-                if indices.last() != Some(&index) {
-                    indices.push(index);
-                }
-            }
+            by_ending.insert(&source.keys(&WORD_ENDINGS), index);
         }
         by_ending
     }

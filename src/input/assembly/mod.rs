@@ -15,6 +15,8 @@ mod module_texts;
 pub(crate) mod unchanged;
 
 pub(crate) use self::indexed_texts::IndexedTexts;
+#[cfg(feature = "system")]
+pub(crate) use self::indexed_texts::WORD_ENDINGS;
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};
 pub(crate) use declared::{ConfigServer, DeclaredService};
 pub(crate) use editor_texts::EditorTexts;

@@ -4,16 +4,18 @@
 
 use std::{
     ffi::OsStr,
-    hash::BuildHasher,
     path::{Path, PathBuf},
     sync::{Arc, OnceLock},
 };
 
-use foldhash::{HashMap, fast::FixedState};
+use foldhash::HashMap;
 
-use super::{languages::front_end, source_file::SourceFile};
+use super::{headers::IMPORTS, languages::front_end, source_file::SourceFile};
 use crate::{
-    base::vfs::FileKind,
+    base::{
+        source::{KeyIndex, search::Keys},
+        vfs::FileKind,
+    },
     input::assembly::Files,
     input::layout::{Dependencies, Walk, has_build_file, is_hidden, is_source_tree, search_root},
 };
@@ -29,8 +31,8 @@ const MAX_DIRECTORIES_WITHOUT_BUILD: usize = 100;
 pub(super) struct BuildIndex {
     modules: Vec<Arc<ModuleListing>>,
     pub is_complete: bool,
-    packages: HashMap<u64, Vec<IndexedFileId>>,
-    importers: HashMap<u64, Vec<IndexedFileId>>,
+    packages: HashMap<String, Vec<IndexedFileId>>,
+    importers: KeyIndex<IndexedFileId>,
 }
 
 /// The index of a module in a build, and of a file in that module.
@@ -49,13 +51,8 @@ pub(super) struct IndexedFile {
     pub path: PathBuf,
     /// The file's package, if it is JVM code.
     pub package: Option<String>,
-    /// The hashes of the file's package and of the names that it imports.
-    imports: Box<[u64]>,
+    imports: Keys,
     file: OnceLock<Option<SourceFile>>,
-}
-
-fn hash(name: &[u8]) -> u64 {
-    FixedState::default().hash_one(name)
 }
 
 /// Whether any source file of the project around `directory` is in the package of a JVM import.
@@ -129,15 +126,12 @@ impl ModuleListing {
 impl IndexedFile {
     fn new(file: SourceFile, keep_in_memory: bool) -> Self {
         let package = file.front_end.dialect.is_jvm.then(|| file.package());
-        let names = file.imported_names().into_iter().chain(package.as_deref().map(str::as_bytes));
-        let mut imports: Vec<u64> = names.map(hash).collect();
-        imports.sort_unstable();
-        imports.dedup();
+        let imports = file.source.keys(&IMPORTS);
         let path = file.path.clone();
         Self {
             path,
             package,
-            imports: imports.into(),
+            imports,
             file: if keep_in_memory { Some(file).into() } else { OnceLock::new() },
         }
     }
@@ -176,14 +170,12 @@ impl BuildIndex {
         let modules: Vec<_> = roots.iter().map(|root| ModuleListing::for_root(root, files)).collect();
 
         let mut packages = HashMap::<_, Vec<_>>::default();
-        let mut importers = HashMap::<_, Vec<_>>::default();
+        let mut importers = KeyIndex::default();
         for (module, listing) in (0..).zip(&modules) {
             for (file, entry) in (0..).zip(&listing.entries) {
-                for name in &entry.imports {
-                    importers.entry(*name).or_default().push((module, file));
-                }
+                importers.insert(&entry.imports, (module, file));
                 if let Some(package) = &entry.package {
-                    packages.entry(hash(package.as_bytes())).or_default().push((module, file));
+                    packages.entry(package.clone()).or_default().push((module, file));
                 }
             }
         }
@@ -192,12 +184,12 @@ impl BuildIndex {
 
     /// Returns the files of a JVM package.
     pub(super) fn files_in_package(&self, package: &str) -> &[IndexedFileId] {
-        self.packages.get(&hash(package.as_bytes())).map_or(&[], Vec::as_slice)
+        self.packages.get(package).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the files that import a name, or that are in the JVM package of this name.
-    pub(super) fn files_importing(&self, name: &str) -> &[IndexedFileId] {
-        self.importers.get(&hash(name.as_bytes())).map_or(&[], Vec::as_slice)
+    pub(super) fn files_importing(&self, name: &str) -> impl Iterator<Item = &IndexedFileId> {
+        self.importers.get(name.as_bytes()).iter().chain(self.files_in_package(name))
     }
 
     /// Returns the source files of the modules that mention Kafka, which are in memory.

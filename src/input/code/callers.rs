@@ -26,7 +26,7 @@ pub(crate) fn factory_callers(client: &LayeredClient, files: &Files) -> Vec<Path
 
     let path = files.path(&client.file);
     let importers = files.cached(&path, || Importers(importers(&path, files).unwrap_or_default()));
-    let callers = importers.0.iter().filter(|file| names.iter().all(|name| file.mentions(name, |_| true)));
+    let callers = importers.0.iter().filter(|file| names.iter().all(|name| file.has_word(name)));
     callers.map(|file| file.path.clone()).collect()
 }
 
@@ -41,7 +41,7 @@ fn importers(path: &Path, files: &Files) -> Option<Vec<SourceFile>> {
 
     let imports = |file: &&SourceFile| {
         if file.path.parent() == Some(directory) {
-            return dialect.name == "go" || file.mentions(stem, |_| true);
+            return dialect.name == "go" || file.has_word(stem);
         }
         // Services often have packages of the same name, and each imports its own.
         let mut copies =

@@ -13,13 +13,16 @@ use super::{
     constants,
 };
 use crate::{
-    base::source::file_name,
+    base::source::{Probe, file_name},
     input::assembly::Files,
     input::layout::{MAIN_RESOURCES, search_root},
 };
 
 const EXTENSIONS: [&str; 3] = [".properties", ".config", ".conf"];
 const MAX_PATH_LENGTH: usize = 256;
+
+pub(super) static QUOTED_PATHS: Probe<Vec<String>> =
+    Probe { name: "quoted paths", answer: |source| quoted_paths(source.bytes()).collect() };
 
 /// A string literal outside tests that ends with the name of a settings file.
 pub(crate) struct FileReference {
@@ -40,7 +43,7 @@ impl FileReferences {
             for file in
                 BuildIndex::for_root(root, files).files_in_kafka_modules(files).filter(|file| !file.is_test)
             {
-                for written in quoted_paths(file.source.bytes()) {
+                for written in file.source.probe(&QUOTED_PATHS) {
                     let references = by_name.entry(file_name(Path::new(&written)).into()).or_default();
                     references.push(FileReference { from: file.path.clone(), written });
                 }

@@ -14,7 +14,7 @@ use super::{
     target::Configuration,
 };
 use crate::{
-    base::source::Span,
+    base::{source::Span, text::is_word_byte},
     kafka::{DeliveryUse, KeyId},
 };
 
@@ -235,10 +235,6 @@ pub(super) fn skip_type_arguments(text: &[u8]) -> &[u8] {
         false
     });
     end.map_or(&[], |end| &text[end..])
-}
-
-pub(super) const fn is_word_byte(byte: u8) -> bool {
-    byte.is_ascii_alphanumeric() || byte == b'_'
 }
 
 impl<'a> Word<'a> {

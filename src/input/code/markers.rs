@@ -6,13 +6,13 @@ use std::{ops::Range, sync::OnceLock};
 use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
 
 use super::{
-    inventory::{is_word_byte, skip_type_arguments},
+    inventory::skip_type_arguments,
     ir::simple_name,
     keys::is_delivery_key,
-    languages::FRONT_ENDS,
+    languages::{FRONT_ENDS, front_end},
     syntax::FrontEnd,
 };
-use crate::base::sort::sorted_unique;
+use crate::base::{sort::sorted_unique, source::Probe, text::is_word_byte};
 use crate::kafka::KeyId;
 
 /// Substrings that suggest, in any language, that a file builds a client's settings.
@@ -63,7 +63,14 @@ impl Searchers {
 
 /// Whether source text may set a Kafka setting or construct a client. A file that only uses a client has no
 /// marker.
-pub(super) fn has_marker(front_end: &FrontEnd, text: &[u8]) -> bool {
+pub(super) static HAS_MARKER: Probe<bool> = Probe {
+    name: "has a marker",
+    answer: |source| {
+        front_end(source.file_name()).is_some_and(|front_end| has_marker(front_end, source.bytes()))
+    },
+};
+
+fn has_marker(front_end: &FrontEnd, text: &[u8]) -> bool {
     static MARKERS: Searchers = Searchers::new();
     let Some(markers) = MARKERS.get(front_end, || [KEY_MARKERS, front_end.markers].concat()) else {
         return true;

@@ -20,6 +20,7 @@ mod eval;
 mod file_references;
 #[cfg(feature = "go")]
 mod go;
+mod headers;
 mod inventory;
 mod ir;
 #[cfg(feature = "java")]
@@ -55,3 +56,13 @@ pub(crate) use self::{
     keys::is_delivery_key,
 };
 pub(crate) use {build::declares_import, callers::factory_callers};
+
+/// The probes of source code.
+#[cfg(feature = "system")]
+pub(crate) static PROBES: [&dyn crate::base::source::search::AnyProbe; 5] = [
+    &headers::PACKAGE,
+    &headers::IMPORTS,
+    &headers::SUPERTYPES,
+    &markers::HAS_MARKER,
+    &file_references::QUOTED_PATHS,
+];

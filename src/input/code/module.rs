@@ -8,17 +8,17 @@ use std::{
 };
 
 use foldhash::HashMap;
-use memchr::memmem;
 
 use super::{
     build::{BuildIndex, IndexedFileId, ModuleListing},
     eval::DeclarationRef,
+    headers::SUPERTYPES,
     ir::CompilationUnit,
     source_file::{SourceFile, last_segment_contains},
 };
 use crate::{
     base::sort::sorted_unique,
-    base::source::{Source, file_name},
+    base::source::{KeyIndex, Source, file_name},
     input::assembly::Files,
     input::layout::{Dependencies, search_root, source_root},
 };
@@ -33,7 +33,7 @@ pub(super) struct Module<'a> {
     pub root: &'a Path,
     pub sources: Vec<SourceFile>,
     packages: OnceCell<HashMap<String, Vec<usize>>>,
-    supertypes: OnceCell<HashMap<Vec<u8>, Vec<usize>>>,
+    supertypes: OnceCell<KeyIndex<usize>>,
     mentions: RefCell<HashMap<String, Rc<[usize]>>>,
     references: RefCell<HashMap<String, usize>>,
     search_root: OnceCell<PathBuf>,
@@ -175,18 +175,13 @@ impl<'a> Module<'a> {
 
     pub(super) fn files_extending(&self, class: &str) -> &[usize] {
         let supertypes = self.supertypes.get_or_init(|| {
-            let mut supertypes = HashMap::<_, Vec<_>>::default();
+            let mut supertypes = KeyIndex::default();
             for (index, file) in self.sources.iter().enumerate() {
-                for word in file.header_words() {
-                    supertypes.entry(word.to_vec()).or_default().push(index);
-                }
-            }
-            for indexes in supertypes.values_mut() {
-                indexes.dedup();
+                supertypes.insert(&file.source.keys(&SUPERTYPES), index);
             }
             supertypes
         });
-        supertypes.get(class.as_bytes()).map_or(&[], Vec::as_slice)
+        supertypes.get(class.as_bytes())
     }
 
     /// Counts the occurrences of a function's name in non-test code, excluding one for its declaration.
@@ -199,21 +194,13 @@ impl<'a> Module<'a> {
     }
 
     pub(super) fn files_mentioning(&self, word: &str) -> Rc<[usize]> {
-        let search = || {
-            let finder = memmem::Finder::new(word);
-            let has_word = |file: &SourceFile| {
-                finder.find(file.source.bytes()).is_some() && file.mentions(word, |_| true)
-            };
-            (0..self.sources.len()).filter(|index| has_word(&self.sources[*index])).collect()
-        };
+        let search = || (0..self.sources.len()).filter(|index| self.sources[*index].has_word(word)).collect();
         self.mentions.borrow_mut().entry(word.to_owned()).or_insert_with(search).clone()
     }
 
     pub(super) fn files_mentioning_both(&self, class: &str, member: &str) -> Rc<[usize]> {
         let users = self.files_mentioning(class);
-        let search = || {
-            users.iter().copied().filter(|index| self.sources[*index].mentions(member, |_| true)).collect()
-        };
+        let search = || users.iter().copied().filter(|index| self.sources[*index].has_word(member)).collect();
         self.mentions.borrow_mut().entry(format!("{class} {member}")).or_insert_with(search).clone()
     }
 }

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::{
-    clients::imports::imports_client_library, ir::simple_name, markers::has_marker, syntax::FrontEnd,
+    clients::imports::imports_client_library, ir::simple_name, markers::HAS_MARKER, syntax::FrontEnd,
 };
 use crate::{
     base::{
@@ -29,7 +29,7 @@ pub(super) fn may_configure_client(
     source: &Source,
     files: &Files,
 ) -> bool {
-    if has_marker(front_end, source.bytes()) {
+    if source.probe(&HAS_MARKER) {
         return !path.ancestors().any(|directory| kafka_python_version_file(directory, files).is_some())
             || !called_classes(front_end, source).is_empty();
     }

@@ -7,8 +7,8 @@ use std::{borrow::Cow, ops::ControlFlow};
 use memchr::memmem;
 use tree_sitter::{Node, ParseOptions, ParseState, Parser, Point, Range, Tree};
 
-use super::inventory::is_word_byte;
 use crate::base::source::Span;
+use crate::base::text::is_word_byte;
 
 /// The maximum number of broken declarations to isolate. A file with more is read without recovery.
 const MAX_BROKEN: usize = 64;

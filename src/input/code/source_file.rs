@@ -14,15 +14,15 @@ use memchr::memmem;
 use super::{
     clients::imports::imports_client_library,
     eval::incremental,
-    inventory::is_word_byte,
+    headers::{MAX_HEADER, PACKAGE},
     ir::{CompilationUnit, simple_name},
     languages::front_end,
-    markers::has_marker,
+    markers::HAS_MARKER,
     python_markers,
     syntax::FrontEnd,
 };
 use crate::{
-    base::source::{Source, file_name},
+    base::source::{Place, Source, file_name},
     input::{
         assembly::Files,
         document::{Gap, GapKind, Limit},
@@ -33,8 +33,6 @@ use crate::{
 
 /// The size limit for source files. Larger ones are generated code, and parsing them needs too much memory.
 const SIZE_LIMIT: Limit = Limit::new(1_048_576, "bytes in a source file that imports a Kafka client library");
-/// The maximum number of bytes to search in a declaration's header.
-const MAX_HEADER: usize = 2048;
 
 pub(super) struct SourceFile {
     pub path: PathBuf,
@@ -53,19 +51,13 @@ impl SourceFile {
         Some(Self::new(path, source, front_end, root, files))
     }
 
-    pub(super) fn new(
-        path: &Path,
-        source: Source,
-        front_end: &'static FrontEnd,
-        root: &Path,
-        files: &Files,
-    ) -> Self {
+    fn new(path: &Path, source: Source, front_end: &'static FrontEnd, root: &Path, files: &Files) -> Self {
         Self {
             path: path.to_owned(),
             has_marker: if front_end.dialect.is_python() {
                 python_markers::may_configure_client(front_end, path, &source, files)
             } else {
-                has_marker(front_end, source.bytes())
+                source.probe(&HAS_MARKER)
             },
             source,
             front_end,
@@ -86,46 +78,17 @@ impl SourceFile {
         self.has_marker || self.source.contains_any(&["afka", "reactive.messaging"])
     }
 
-    /// Returns the names in the file's imports. On the JVM, these are classes, members and wildcard-imported
-    /// packages.
-    pub(super) fn imported_names(&self) -> Vec<&[u8]> {
-        let text = self.source.bytes();
-        let is_jvm = self.front_end.dialect.is_jvm;
-        let mut names = Vec::new();
-        for at in self.occurrences("import") {
-            let near = &text[at.saturating_sub(128)..at];
-            let start = at - near.iter().rev().take_while(|byte| **byte != b'\n').count();
-            let statement =
-                &text[start..at + statement_length(&text[at..text.len().min(at + 4 * MAX_HEADER)])];
-
-            for path in statement.split(|byte| !is_word_byte(*byte) && !b".*".contains(byte)) {
-                let mut parts = path.rsplit(|byte| *byte == b'.');
-                let last = parts.next().unwrap_or_default();
-                let is_whole_package = matches!(last, b"*" | b"_" | b"") && path.len() > last.len();
-                if is_whole_package {
-                    names.push(&path[..path.len() - last.len() - 1]);
-                }
-                names
-                    .extend(parts.filter(|part| !is_jvm || part.first().is_some_and(u8::is_ascii_uppercase)));
-                if !matches!(last, b"" | b"import") {
-                    names.push(last);
-                }
-            }
-        }
-        names
-    }
-
     /// Returns the file's IR, lowering it on first use. `None` if the file is too large or cannot be parsed.
     pub(super) fn unit(&self) -> Option<&Arc<CompilationUnit>> {
         let lower = || incremental::cached_unit(&self.source, || self.front_end.lower(&self.source));
-        self.unit.get_or_init(|| (self.source.bytes().len() <= SIZE_LIMIT.max).then(lower)?).as_ref()
+        self.unit.get_or_init(|| (!self.source.is_larger_than(SIZE_LIMIT.max)).then(lower)?).as_ref()
     }
 
     /// Returns the reason why a file that may configure a client cannot be checked, if any.
     pub(super) fn reason_to_skip(&self) -> Option<Gap> {
-        let text = self.source.bytes();
-        if text.len() > SIZE_LIMIT.max {
-            return imports_client_library(self.front_end, text).then(|| SIZE_LIMIT.exceeded());
+        if self.source.is_larger_than(SIZE_LIMIT.max) {
+            return imports_client_library(self.front_end, self.source.bytes())
+                .then(|| SIZE_LIMIT.exceeded());
         }
         let is_unparsed = self.has_marker && self.unit().is_none();
         is_unparsed.then(|| {
@@ -142,18 +105,11 @@ impl SourceFile {
         if self.front_end.dialect.is_python() {
             return self.stem().to_owned();
         }
-        let text = self.source.bytes();
-        let text = &text[..text.len().min(4 * MAX_HEADER)];
-        let clauses = memmem::find_iter(text, "package ")
-            .filter(|at| *at == 0 || matches!(text[at - 1], b'\n' | b'/' | 0xbf));
-        let names = clauses.filter_map(|at| {
-            let rest = text[at + "package".len()..].trim_ascii_start();
-            rest.strip_prefix(b"object ")
-                .unwrap_or(rest)
-                .split(|byte| !is_word_byte(*byte) && !b".`".contains(byte))
-                .next()
-        });
-        String::from_utf8_lossy(&names.collect::<Vec<_>>().join(&b'.')).replace('`', "")
+        self.source.probe(&PACKAGE)
+    }
+
+    pub(super) fn has_word(&self, word: &str) -> bool {
+        self.source.has(word, Place::WholeWord)
     }
 
     /// Whether the file contains `word` at a position whose preceding text satisfies `accepts`.
@@ -163,11 +119,7 @@ impl SourceFile {
 
     /// Returns the offsets at which a whole word occurs.
     pub(super) fn occurrences<'a>(&'a self, word: &'a str) -> impl Iterator<Item = usize> + 'a {
-        let text = self.source.bytes();
-        memmem::find_iter(text, word).filter(move |at| {
-            let neighbours = [text[..*at].last(), text.get(at + word.len())];
-            !word.is_empty() && !neighbours.into_iter().flatten().any(|byte| is_word_byte(*byte))
-        })
+        self.source.occurrences(word)
     }
 
     pub(super) fn may_declare(&self, name: &str) -> bool {
@@ -197,55 +149,9 @@ impl SourceFile {
                         .any(|keyword| line.ends_with(keyword.as_bytes()))
             })
         } else {
-            self.mentions(name, |_| true)
+            self.has_word(name)
         }
     }
-
-    /// Returns the words in the file's class headers, which include all supertypes.
-    pub(super) fn header_words(&self) -> impl Iterator<Item = &[u8]> {
-        let text = self.source.bytes();
-        let keywords = match self.front_end.dialect.name {
-            "java" | "scala" => ["extends", "implements"],
-            _ => ["class ", "object"],
-        };
-        let starts = keywords.into_iter().flat_map(move |keyword| memmem::find_iter(text, keyword));
-        let headers = starts.filter_map(move |at| {
-            text[at..text.len().min(at + MAX_HEADER)].split(|byte| b"{;".contains(byte)).next()
-        });
-        let creations = memmem::find_iter(text, "new ").filter_map(|at| anonymous_class_header(&text[at..]));
-        headers
-            .chain(creations)
-            .flat_map(|header| header.split(|byte| !is_word_byte(*byte)))
-            .filter(|word| !word.is_empty())
-    }
-}
-
-/// Returns the length of the first line of `text`, ignoring line breaks inside brackets.
-fn statement_length(text: &[u8]) -> usize {
-    let mut from = 0;
-    while let Some(at) = memchr::memchr3(b'\n', b'(', b'{', &text[from..]).map(|at| from + at) {
-        if text[at] == b'\n' {
-            return at;
-        }
-        from = memchr::memchr2(b')', b'}', &text[at..]).map_or(text.len(), |end| at + end);
-    }
-    text.len()
-}
-
-/// Returns the anonymous class header at the start of `text`, if any: `new A(…) {` or `new A with B`.
-fn anonymous_class_header(text: &[u8]) -> Option<&[u8]> {
-    let mut depth = 0_usize;
-    let end = text.iter().take(MAX_HEADER).position(|byte| {
-        match byte {
-            b'(' | b'[' => depth += 1,
-            b')' | b']' if depth > 0 => depth -= 1,
-            _ => return depth == 0 && !is_word_byte(*byte) && !b" \t.,<>?".contains(byte),
-        }
-        false
-    });
-    let (header, rest) = text.split_at(end.unwrap_or(text.len().min(MAX_HEADER)));
-    let has_body = end.is_none() || matches!(rest.trim_ascii_start(), [b'{', ..] | [b':', b'\r' | b'\n', ..]);
-    (has_body || memmem::find(header, b" with ").is_some()).then_some(header)
 }
 
 /// Whether `text` contains any of `words` after its last delimiter.

@@ -11,6 +11,7 @@ use super::{
     build::{IndexedFileId, ModuleListing},
     clients::imports::JVM_PACKAGES,
     eval::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated},
+    headers::SUPERTYPES,
     ir::{CompilationUnit, PARENT_PACKAGE, THIS_PACKAGE, simple_name},
     module::Module,
     source_file::SourceFile,
@@ -66,9 +67,7 @@ fn may_import(importer: &SourceFile, module: &Path) -> bool {
         module.ancestors().skip(1).map(|directory| (directory, importer.path.starts_with(directory)));
     let distance = directories.clone().take_while(|(_, is_shared)| !is_shared).count();
     distance == 0
-        || directories
-            .take(distance + 1)
-            .any(|(directory, _)| importer.mentions(file_name(directory), |_| true))
+        || directories.take(distance + 1).any(|(directory, _)| importer.has_word(file_name(directory)))
 }
 
 impl ModuleView<'_> {
@@ -283,12 +282,12 @@ impl EvalEnvironment for ModuleView<'_> {
         let class = simple_name(class);
         let path = self.path_of(file);
         let uses = |file: &SourceFile| {
-            (class.is_empty() || file.mentions(class, |_| true))
+            (class.is_empty() || file.has_word(class))
                 && (is_jvm || may_import(file, &path))
-                && (!is_jvm || file.mentions(package, |_| true))
+                && (!is_jvm || file.has_word(package))
                 && match member {
-                    Some(member) => file.mentions(member, |_| true),
-                    None => file.header_words().any(|word| word == class.as_bytes()),
+                    Some(member) => file.has_word(member),
+                    None => file.source.keys(&SUPERTYPES).contains(class.as_bytes()),
                 }
         };
 

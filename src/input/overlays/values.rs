@@ -28,6 +28,7 @@ use crate::{
         layout::directories,
         search::{guarantee_key, has_client_settings, mentions, tuning_key, words},
         syntax::yaml::TemplateAction,
+        syntax::yaml::looks_like_yaml,
     },
 };
 
@@ -59,7 +60,7 @@ pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<OverlayChang
     // Finding the charts lists the whole project, so other kinds of YAML are ruled out first.
     let is_other_tool = file_name(path).split(['-', '.']).any(|word| word == "compose")
         || path.iter().any(|name| name == "group_vars" || name == "host_vars");
-    let is_manifest = || files.scan(path).is_ok_and(|source| source.bytes().starts_with(b"apiVersion:"));
+    let is_manifest = || files.scan(path).is_ok_and(|source| looks_like_yaml(&source));
     if is_application_file(file_name(path)) || is_other_tool || is_manifest() {
         return Vec::new();
     }

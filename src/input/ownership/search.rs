@@ -7,7 +7,7 @@ use std::{
 
 use crate::{
     base::{
-        source::{FileSpan, Source, file_name, slash_path},
+        source::{FileSpan, Place, Source, file_name, slash_path},
         vfs::FileKind,
     },
     input::{
@@ -31,7 +31,7 @@ const LAUNCHERS: [&str; 7] =
 
 /// Returns the signs in a file. Tests, documentation and copies of a library have none.
 pub(crate) fn signs_in(source: &Source, files: &Files) -> Arc<Vec<Sign>> {
-    if !is_worth_searching(source.file_name(), source.bytes()) {
+    if !is_worth_searching(source) {
         return Arc::default();
     }
 
@@ -116,8 +116,10 @@ impl ProjectSearch {
     fn texts(&self, files: &Files) -> Arc<IndexedTexts> {
         let may_set_name = |path: &PathBuf| {
             let source = files.scan(path).ok()?;
-            (may_set_names(&source) && !source.bytes().contains(&0) && searched_path(path, files).is_some())
-                .then_some(source)
+            (may_set_names(&source)
+                && !source.has("\0", Place::Anywhere)
+                && searched_path(path, files).is_some())
+            .then_some(source)
         };
         let paths = self.paths.iter().filter(|path| !files.project().is_excluded_or_test(path));
         files.cached(&self.root, || IndexedTexts::new(paths.filter_map(may_set_name), files))

@@ -85,7 +85,7 @@ pub(crate) fn parse_with_neighbours(
         return json_file::read(&source);
     }
 
-    if is("yaml") || is("yml") || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
+    if is("yaml") || is("yml") || yaml::looks_like_yaml(&source) || yaml::is_unnamed_yaml(&source) {
         let deployment = if has_application_file_name(source.file_name()) {
             yaml_file::read_custom_maps(&source)
         } else {

@@ -42,7 +42,7 @@ pub(crate) struct WrittenSetting {
 
 pub(crate) fn written_settings(source: &Source) -> Vec<WrittenSetting> {
     let (file_name, bytes) = (source.file_name(), source.bytes());
-    let may_have_settings = is_worth_searching(file_name, bytes) || source.contains_any(&BROKER_KEYS);
+    let may_have_settings = is_worth_searching(source) || source.contains_any(&BROKER_KEYS);
     if is_module_file(file_name) || !may_have_settings || only_quotes_settings(bytes) {
         return Vec::new();
     }

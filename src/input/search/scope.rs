@@ -7,7 +7,7 @@ use memchr::memmem;
 
 use super::names::{is_listed, mentions};
 use crate::{
-    base::source::{Span, decode},
+    base::source::{Probe, Source, Span, decode},
     input::layout::{FileType, is_source_code},
 };
 
@@ -62,15 +62,27 @@ pub(crate) fn is_documentation(path: &Path) -> bool {
     names.any(|name| is_listed(name, DOCUMENTATION_DIRECTORIES)) && !path.iter().any(|name| name == "src")
 }
 
+pub(crate) static HAS_TRIGGER: Probe<bool> =
+    Probe { name: "has a trigger", answer: |source| has_trigger(source.file_name(), source.bytes()) };
+
+pub(crate) static HAS_TRIGGER_ON_DISK: Probe<bool> = Probe {
+    name: "has a trigger on disk",
+    answer: |source| may_have_signs(source.file_name(), source.bytes()),
+};
+
 /// Whether a file may have signs. This costs a small fraction of the search.
-pub(crate) fn is_worth_searching(name: &str, bytes: &[u8]) -> bool {
+pub(crate) fn is_worth_searching(source: &Source) -> bool {
+    source.probe(&HAS_TRIGGER)
+}
+
+pub(crate) fn has_trigger(name: &str, bytes: &[u8]) -> bool {
     !header(bytes).contains(&0) && (AUTOMATON.is_match(bytes) || name.contains("afka")) && is_searched(name)
 }
 
 /// Like [`is_worth_searching`], for a file as it is on disk. Decoding all of a binary file would take very long.
-pub(crate) fn may_have_signs(name: &str, bytes: &[u8]) -> bool {
+fn may_have_signs(name: &str, bytes: &[u8]) -> bool {
     let start = decode(&bytes[..bytes.len().min(4 * HEADER_BYTES)]);
-    !header(start.as_bytes()).contains(&0) && is_worth_searching(name, decode(bytes).as_bytes())
+    !header(start.as_bytes()).contains(&0) && has_trigger(name, decode(bytes).as_bytes())
 }
 
 /// Returns the parts of a file that may have signs, in order. In a large file that never mentions Kafka, a setting

@@ -48,7 +48,12 @@ impl Git {
 
     /// Returns the directory of the hooks, which linked worktrees share.
     pub(crate) fn hooks_directory(&self) -> Result<PathBuf, GitError> {
-        let path = run_git(&self.root, ["rev-parse", "--git-path", "hooks"])?;
+        self.path_in_git_directory("hooks")
+    }
+
+    /// Returns the path of an entry of git's directory. A linked worktree has its own, unless git shares that entry.
+    pub(crate) fn path_in_git_directory(&self, name: &str) -> Result<PathBuf, GitError> {
+        let path = run_git(&self.root, ["rev-parse", "--git-path", name])?;
         Ok(normalize_path(self.root.join(to_path(path.trim_ascii_end()))))
     }
 
@@ -70,10 +75,10 @@ impl Git {
     /// Returns the merge base of `revision` and `HEAD`.
     pub(crate) fn base(&self, revision: &str) -> Result<String, GitError> {
         let commit = self.commit_named(revision);
-        if commit.is_none() && revision == "HEAD" {
+        if revision == "HEAD" {
             // Before the first commit, everything is new.
-            return run_git(&self.root, ["hash-object", "-t", "tree", "--stdin"])
-                .map(|empty| trimmed_output(&empty));
+            let empty_tree = || run_git(&self.root, ["hash-object", "-t", "tree", "--stdin"]);
+            return commit.map_or_else(|| Ok(trimmed_output(&empty_tree()?)), Ok);
         }
         let revision_error = |message: String| {
             let detail = if self.is_shallow() {

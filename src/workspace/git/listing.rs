@@ -5,6 +5,8 @@ use std::path::PathBuf;
 /// The modes of index entries that are no regular files.
 pub(super) const LINK: &str = "120000";
 pub(super) const SUBMODULE: &str = "160000";
+/// The mode of a path in a state that lacks it.
+pub(super) const ABSENT: &str = "000000";
 
 /// A path that differs between an old and a new state. The mode and the object are the old ones.
 pub(super) struct PathChange {

@@ -22,8 +22,9 @@ mod own_prefixes;
 mod pasted_steps;
 mod property;
 mod real_values;
-pub(crate) mod review;
 #[cfg(unix)]
+mod record;
+pub(crate) mod review;
 mod set_up;
 mod several_clients;
 mod shared_ids;
@@ -47,7 +48,12 @@ pub(crate) const DELETED: &str = "\0";
 pub(crate) fn staged(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project {
     let project = Project::with(before);
     project.commit();
-    for (path, text) in after {
+    stage(&project, after);
+    project
+}
+
+fn stage(project: &Project, change: &[(&str, &str)]) {
+    for (path, text) in change {
         if *text == DELETED {
             project.git(&["rm", "-q", path]);
         } else {
@@ -55,7 +61,6 @@ pub(crate) fn staged(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project
         }
     }
     project.git(&["add", "."]);
-    project
 }
 
 /// Returns the hook's warnings and errors as `rule file:line`, and then the kinds of its notices.

@@ -70,7 +70,7 @@ impl Dependents {
                     && !user_by_root.contains_key(&other.root)
                     && let Some(user) = build.file(id, module.files)
                     && user.front_end.dialect.is_jvm == unit.dialect.is_jvm
-                    && names.iter().any(|name| user.mentions(name, |_| true))
+                    && names.iter().any(|name| user.has_word(name))
                     // Unrelated services often have a class of the same name.
                     && (!unit.dialect.is_jvm || may_name_package(&user.source, &unit.package))
                 {

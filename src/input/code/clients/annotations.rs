@@ -2,8 +2,6 @@
 
 use std::{iter, sync::Arc};
 
-use memchr::memmem;
-
 pub(super) use super::comments::code_occurrences;
 use super::{documents::CodeDocuments, layers::value_of};
 use crate::{
@@ -36,7 +34,7 @@ pub(super) fn jvm_files_mentioning<'a>(module: &'a Module<'_>, word: &str) -> Ve
 }
 
 pub(super) fn uses_micronaut(file: &SourceFile) -> bool {
-    memmem::find(file.source.bytes(), b"io.micronaut").is_some()
+    file.source.contains_any(&["io.micronaut"])
 }
 
 /// Counts the occurrences of the annotation `@name` in a file's code, without parsing it.

@@ -49,7 +49,7 @@ pub(super) fn find_job_without_checkpoints(sink_file: &SourceFile, module: &Modu
         let indices = module.files_mentioning(word);
         indices.iter().map(|index| &module.sources[*index]).filter(|file| !file.is_test).collect()
     };
-    let mentions = |file: &SourceFile, word: &str| file.mentions(word, |_| true);
+    let mentions = |file: &SourceFile, word: &str| file.has_word(word);
 
     let jobs = mentioning(CREATE);
     let job = if mentions(sink_file, CREATE) {

@@ -6,10 +6,10 @@ use crate::input::code::source_file::SourceFile;
 
 /// Returns the offsets of a whole word outside comments.
 pub(super) fn code_occurrences<'a>(file: &'a SourceFile, word: &'a str) -> impl Iterator<Item = usize> {
-    let text = file.source.bytes();
     let mut position = 0;
     let mut is_comment = false;
     file.occurrences(word).filter(move |at| {
+        let text = file.source.bytes();
         while let Some(skipped) = text.get(position..*at).and_then(|rest| memchr3(b'/', b'"', b'\'', rest)) {
             let start = position + skipped;
             is_comment = text[start] == b'/';

@@ -58,7 +58,7 @@ impl CommitContext<'_> {
         let name = &place.scope.function?.name;
 
         let mut answer = None;
-        for &file in self.sources.iter().filter(|file| file.mentions(name, |_| true)) {
+        for &file in self.sources.iter().filter(|file| file.has_word(name)) {
             let scopes = file.unit().map_or_default(|unit| Scope::all(unit));
             for scope in
                 scopes.iter().filter(|scope| scope.function.is_none_or(|caller| caller.name != *name))

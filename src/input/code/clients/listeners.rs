@@ -102,7 +102,7 @@ impl Listeners {
 
             // Parsing is needed only if there are properties or a container factory.
             if !file.mentions("properties", |before| matches!(before.last(), Some(b',' | b'('))) {
-                if file.mentions("containerFactory", |_| true) {
+                if file.has_word("containerFactory") {
                     let annotations = listener_annotations(file);
                     listeners.has_other_users |= annotations.is_empty();
                     for (name, annotation) in annotations {
@@ -305,7 +305,7 @@ fn max_create_consumer_arguments(module: &Module<'_>, scanned: &[ScannedFile<'_>
     };
     let mut files = jvm_files_mentioning(module, CREATE_CONSUMER);
     let declaring = files.clone();
-    files.retain(|file| file.mentions("ConsumerFactory", |_| true) && !is_evaluated(file));
+    files.retain(|file| file.has_word("ConsumerFactory") && !is_evaluated(file));
     let classes = || files.iter().filter_map(|file| file.unit()).flat_map(|unit| unit.all_classes());
     let functions = || classes().flat_map(|class| class.functions.iter().chain(&class.constructors));
 
@@ -357,7 +357,7 @@ fn parse_properties(module: &Module<'_>, file: &SourceFile, value: &Expr) -> Opt
 fn find_manual_ack_modes(module: &Module<'_>, applies: impl Fn(&Function) -> bool) -> Vec<ManualAckMode> {
     let mut files =
         [jvm_files_mentioning(module, "MANUAL"), jvm_files_mentioning(module, "MANUAL_IMMEDIATE")].concat();
-    files.retain(|file| file.mentions("setAckMode", |_| true) || file.mentions("ackMode", |_| true));
+    files.retain(|file| file.has_word("setAckMode") || file.has_word("ackMode"));
 
     let mut manual_modes = Vec::new();
     for file in files {

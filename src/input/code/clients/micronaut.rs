@@ -54,7 +54,7 @@ impl Annotations {
                     })
                     .collect();
 
-                let has_member = |member: &&str| file.mentions(member, |_| true);
+                let has_member = |member: &&str| file.has_word(member);
                 if has_settings
                     && clients.len() != count_annotations(file, name)
                     && members.iter().any(has_member)

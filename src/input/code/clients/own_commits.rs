@@ -257,7 +257,7 @@ impl<'a> Consumers<'a> {
     }
 
     fn is_polled_in(&self, file: &SourceFile, name: &Name) -> bool {
-        if !file.mentions(name, |_| true) {
+        if !file.has_word(name) {
             return false;
         }
         let code =

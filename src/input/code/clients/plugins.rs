@@ -51,7 +51,7 @@ fn implements(module: &Module<'_>, class: &str, interface: &str) -> bool {
         let elsewhere = module.external_files_in_package(package);
         let local = module.files_in_package(package).iter().map(|index| &module.sources[*index]);
         let files = local.chain(elsewhere.iter().filter_map(|id| module.build().file(*id, module.files)));
-        let declared = files.filter(|file| file.mentions(simple_name(&name), |_| true)).find_map(|file| {
+        let declared = files.filter(|file| file.has_word(simple_name(&name))).find_map(|file| {
             let unit = file.unit()?;
             Some((unit, unit.classes.iter().find(|class| *class.name == *name)?))
         });

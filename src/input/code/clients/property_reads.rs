@@ -54,7 +54,7 @@ impl PropertyReads {
                 .map(|name| relaxed_name(&text[name]))
                 .collect();
 
-            if !names.is_empty() && BINDERS.iter().any(|binder| file.mentions(binder, |_| true)) {
+            if !names.is_empty() && BINDERS.iter().any(|binder| file.has_word(binder)) {
                 let classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
                 reads.bound.extend(classes.flat_map(|class| bound_names(class)));
             }

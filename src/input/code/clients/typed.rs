@@ -74,7 +74,7 @@ pub(super) fn clients_by_role(
 /// or one of the two files refers to a declaration of the other.
 fn may_be_used_to_produce(code: &CodeClient, module: &Module<'_>) -> bool {
     let refers_to = |user: &SourceFile, other: &SourceFile| {
-        other.unit().is_none_or(|unit| unit.declared_names().any(|name| user.mentions(name, |_| true)))
+        other.unit().is_none_or(|unit| unit.declared_names().any(|name| user.has_word(name)))
     };
     let has_access = |file: &SourceFile| {
         !file.source.contains_any(&["kgo.NewClient("])

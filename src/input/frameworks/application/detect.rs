@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::mixed_files::is_framework_key;
 use crate::{
-    base::source::{Source, file_name, is_utf16},
+    base::source::{Source, file_name},
     input::{
         assembly::Files,
         client::Client,
@@ -118,7 +118,7 @@ pub(crate) fn file_with_both_kinds_of_keys(path: &Path, files: &Files) -> Option
 }
 
 pub(super) fn mentions_any(source: &Source, words: &[&str]) -> bool {
-    is_utf16(source.bytes()) || source.contains_any(words)
+    source.is_utf16() || source.contains_any(words)
 }
 
 /// Whether a file may contain framework properties. A cheap check before parsing a file that does not have an

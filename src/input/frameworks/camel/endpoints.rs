@@ -41,5 +41,5 @@ pub(crate) fn has_endpoint_with_delivery_option(source: &crate::base::source::So
         "retries=",
         "transactionalId=",
     ];
-    find_endpoint_uri(source.bytes()).is_some() && source.contains_any(&OPTIONS)
+    source.contains_any(&OPTIONS) && find_endpoint_uri(source.bytes()).is_some()
 }

@@ -74,7 +74,7 @@ fn sinks_in_same_directory(script: &Path, files: &Files) -> Arc<SinksByPrefix> {
 }
 
 fn exactly_once_clients(path: &Path, files: &Files) -> Vec<LayeredClient> {
-    let mentions = |source: &Source| memchr::memmem::find(source.bytes(), b"exactly-once").is_some();
+    let mentions = |source: &Source| source.contains_any(&["exactly-once"]);
     let assembly = files.scan(path).ok().filter(mentions).and_then(|_| assemble_script(path, files));
     assembly
         .into_iter()

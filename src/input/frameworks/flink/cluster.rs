@@ -2,8 +2,6 @@
 
 use std::path::{Path, PathBuf};
 
-use memchr::memmem;
-
 use super::options::{JobOption, JobOptions};
 use crate::{
     base::source::Source,
@@ -77,10 +75,9 @@ pub(super) fn with_subdirectories(base: &Path) -> impl Iterator<Item = PathBuf> 
 }
 
 fn read_config(path: &Path, files: &Files) -> Option<JobOptions> {
-    let source = files.scan(path).ok()?;
-    ["checkpointing", "restart-strategy", "runtime-mode"]
-        .iter()
-        .find_map(|word| memmem::find(source.bytes(), word.as_bytes()))?;
+    let has_option =
+        |source: &Source| source.contains_any(&["checkpointing", "restart-strategy", "runtime-mode"]);
+    let source = files.scan(path).ok().filter(has_option)?;
     let (document, _) = yaml::read_properties(&source);
     Some(JobOptions::from_entries(document.entries(), "")).filter(|options| !options.is_empty())
 }
@@ -110,7 +107,7 @@ pub(super) fn read_yaml(path: &Path, files: &Files) -> Option<Source> {
 
 /// Calls `read` with the parsed file and the entries of each `FlinkDeployment` in it.
 pub(super) fn map_deployments<T>(source: &Source, read: impl Fn(&Document, &[Entry<'_>]) -> T) -> Vec<T> {
-    if memmem::find(source.bytes(), b"FlinkDeployment").is_none() {
+    if !source.contains_any(&["FlinkDeployment"]) {
         return Vec::new();
     }
     let (document, leaves) = yaml::read_properties(source);

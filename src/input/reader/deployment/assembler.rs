@@ -125,7 +125,7 @@ fn file_roots(path: &Path, files: &Files) -> Vec<PathBuf> {
         return Vec::new();
     }
     let Some(source) = scan(path, files) else { return Vec::new() };
-    if is_yaml(path) || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
+    if is_yaml(path) || yaml::looks_like_yaml(&source) || yaml::is_unnamed_yaml(&source) {
         return yaml_roots(path, &source, files);
     }
 
@@ -163,7 +163,7 @@ fn with_includers(mut pending: Vec<PathBuf>, includers: impl Fn(&Path) -> Vec<Pa
 }
 
 fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
-    if application::has_application_file_name(file_name(path)) && !yaml::looks_like_yaml(source.bytes()) {
+    if application::has_application_file_name(file_name(path)) && !yaml::looks_like_yaml(source) {
         return Vec::new();
     }
     if is_compose(source) {

@@ -10,7 +10,10 @@ use std::{
 use super::project_tree::has_modules;
 pub(super) use crate::{base::source::file_name, input::frameworks::config_source::is_yaml};
 use crate::{
-    base::{source::Source, vfs::FileKind},
+    base::{
+        source::{Place, Source},
+        vfs::FileKind,
+    },
     input::{
         assembly::Files,
         deployments::container::{
@@ -199,7 +202,7 @@ pub(super) fn scan(path: &Path, files: &Files) -> Option<Source> {
 }
 
 pub(crate) fn is_compose(source: &Source) -> bool {
-    source.bytes().starts_with(b"services:")
+    source.has("services:", Place::Start)
         || source.contains_any(&["\nservices:", "\u{feff}services:"])
         || (source.file_name().contains("compose") && source.contains_any(&["include:"]))
 }

@@ -23,7 +23,7 @@ pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> 
             hocon_file::read(&source, files)
         } else if is_script(path) {
             script::read(&source)
-        } else if is_yaml(path) || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
+        } else if is_yaml(path) || yaml::looks_like_yaml(&source) || yaml::is_unnamed_yaml(&source) {
             yaml_file::read_deployment(&source, &DeploymentNeighbours::new(path, files))
         } else {
             None

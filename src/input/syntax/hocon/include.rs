@@ -33,6 +33,9 @@ pub(crate) fn has_hocon_extension(path: &Path) -> bool {
 /// Whether a file may have a HOCON `include`, as a quick test before parsing. Other `.conf` formats do not
 /// quote their includes.
 pub(crate) fn may_have_includes(source: &Source) -> bool {
+    if !source.contains_any(&["include "]) {
+        return false;
+    }
     let mut targets = memmem::find_iter(source.bytes(), "include ")
         .map(|at| source.bytes()[at + "include ".len()..].trim_ascii_start());
     targets.any(|target| {

@@ -25,10 +25,11 @@ pub(crate) use self::nested_insert::insert_nested;
 pub(crate) use self::properties::{Leaf, Shape, read_expanded_properties, read_properties};
 pub(crate) use self::template::TemplateAction;
 pub(crate) use self::tree::{inspect, inspect_or_explain, inspect_template};
+use crate::base::source::{Place, Source};
 
 /// Whether the contents start like a Kubernetes resource printed by `kubectl`. Used for files whose name does
 /// not identify them as YAML.
 #[must_use]
-pub(crate) fn looks_like_yaml(bytes: &[u8]) -> bool {
-    bytes.starts_with(b"apiVersion:")
+pub(crate) fn looks_like_yaml(source: &Source) -> bool {
+    source.has("apiVersion:", Place::Start)
 }

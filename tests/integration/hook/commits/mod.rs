@@ -4,8 +4,12 @@ use std::{fmt::Write as _, fs, path::Path};
 
 use rayon::prelude::*;
 
-use super::{CLIENT, DELETED, staged};
-use crate::{generated::assert_generated, project::Project, sample::one_in};
+use super::{CLIENT, DELETED, stage};
+use crate::{
+    generated::assert_generated,
+    project::Project,
+    sample::{one_in, sample_size},
+};
 
 const ROW: &str = "\n=== ";
 const COMMAND: &str = "$ ackward ";
@@ -17,6 +21,8 @@ struct Commit<'a> {
     before: Vec<(&'a str, String)>,
     after: Vec<(&'a str, String)>,
     commands: Vec<&'a str>,
+    /// Whether the hook also runs before the change, which may leave its record.
+    has_record: bool,
 }
 
 impl<'a> Commit<'a> {
@@ -47,7 +53,15 @@ impl<'a> Commit<'a> {
         fn borrowed<'a>(files: &'a [(&str, String)]) -> Vec<(&'a str, &'a str)> {
             files.iter().map(|(path, text)| (*path, text.as_str())).collect()
         }
-        staged(&borrowed(&self.before), &borrowed(&self.after))
+        let project = Project::with(&borrowed(&self.before));
+        project.commit();
+        if self.has_record {
+            for arguments in self.commands.iter().filter(|arguments| arguments.starts_with(HOOK)).take(1) {
+                project.run_line(arguments);
+            }
+        }
+        stage(&project, &borrowed(&self.after));
+        project
     }
 
     /// If the hook blocks this commit and prints a command, follows that advice. Returns the output if it does not help.
@@ -101,8 +115,9 @@ fn check_table(name: &str) {
     let (heading, rows) = table.split_once(ROW).unwrap();
 
     let (config, settings) = CLIENT;
-    let shared =
-        Commit { before: vec![(config, settings.into())], ..Commit::default() }.with_sections(heading);
+    let has_record = sample_size(name == "shortcut", true);
+    let shared = Commit { before: vec![(config, settings.into())], has_record, ..Commit::default() }
+        .with_sections(heading);
 
     let rows: Vec<_> = rows.split(ROW).collect();
     let actual: Vec<_> = rows.par_iter().map(|row| with_actual_output(row, &shared)).collect();

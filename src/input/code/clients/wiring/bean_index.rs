@@ -6,11 +6,12 @@ use super::{
 };
 use crate::{
     base::source::Span,
+    base::text::is_word_byte,
     input::code::{
         clients::annotations::{
             array_elements, code_occurrences, jvm_files_mentioning, module_constant_text, uses_micronaut,
         },
-        inventory::{is_word_byte, skip_type_arguments},
+        inventory::skip_type_arguments,
         ir::{ClassDef, Expr, ExprKind, Function, Modifiers, Name, simple_name},
         module::Module,
         site::{Location, is_known},

@@ -106,8 +106,7 @@ fn function_bean(bean: &Bean<'_>) -> Option<FunctionBean> {
         _ => return None,
     };
 
-    let is_kafka_consumer =
-        bean.class == "Consumer" && bean.file.mentions("clients.consumer.Consumer", |_| true);
+    let is_kafka_consumer = bean.class == "Consumer" && bean.file.has_word("clients.consumer.Consumer");
     if is_kafka_consumer {
         return None;
     }

@@ -56,7 +56,7 @@ pub(super) fn selected_container_factories(index: &BeanIndex<'_>) -> Vec<String>
         }
 
         let listeners = listener_annotations(file);
-        let has_selection = file.mentions("containerFactory", |_| true);
+        let has_selection = file.has_word("containerFactory");
         if listeners.len() != count_annotations(file, LISTENER) {
             names.push(if has_selection { HOLE.into() } else { DEFAULT_CONTAINER_FACTORY.into() });
         }

@@ -8,8 +8,6 @@
 
 mod word;
 
-use memchr::memmem;
-
 use self::word::ShellText;
 use crate::{
     base::source::{Source, Span},
@@ -28,7 +26,9 @@ const CONNECTOR_CLASS: &str = "connector.class";
 
 /// Reads the connectors in a shell script. Returns `None` if it contains none.
 pub(crate) fn read(source: &Source) -> Option<Deployment> {
-    memmem::find(source.bytes(), CONNECTOR_CLASS.as_bytes())?;
+    if !source.contains_any(&[CONNECTOR_CLASS]) {
+        return None;
+    }
     if source.bytes().len() > SIZE_LIMIT.max << 20 {
         return Some(Deployment::unchecked(source, SIZE_LIMIT.exceeded()));
     }

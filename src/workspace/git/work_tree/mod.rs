@@ -1,5 +1,7 @@
 //! Finds where a work tree differs from a commit, the index or the tracked files, and builds snapshots of those.
 
+mod stored_index;
+
 use std::{
     cell::LazyCell,
     collections::{BTreeMap, HashSet},
@@ -11,7 +13,7 @@ use super::{
     Git, GitError,
     history::{finish_git, run_git, start_git},
     is_repository_root,
-    listing::{LINK, PathChange, SUBMODULE, changes, fields, record, to_path},
+    listing::{ABSENT, LINK, PathChange, SUBMODULE, changes, fields, record, to_path},
     objects::{Objects, StoredFile, read_error},
     snapshot::{Entry, Snapshot},
 };
@@ -28,6 +30,10 @@ pub(crate) struct WorkTree {
     pub(crate) git: Git,
     objects: Arc<Objects>,
     tracked: Vec<PathBuf>,
+    /// The listing of the index, with one entry for each of the `tracked` paths.
+    index: Vec<u8>,
+    /// The paths of all submodules, whether they are checked out or not.
+    gitlinks: Vec<PathBuf>,
     /// Includes ignored paths. A directory without tracked files is one entry.
     untracked: Vec<PathBuf>,
     links: Vec<PathBuf>,
@@ -141,11 +147,16 @@ impl WorkTree {
 
         let mut tracked = Vec::new();
         let mut links = Vec::new();
+        let mut gitlinks = Vec::new();
         let mut submodules = Vec::new();
         let mut unwatched = BTreeMap::new();
         // The format is `<tag> <mode> <object> <stage>\t<path>`.
-        for line in fields(&run_git(&root, ["ls-files", "-z", "-v", "--stage"])?) {
+        let index = run_git(&root, ["ls-files", "-z", "-v", "--stage"])?;
+        for line in fields(&index) {
             let Some(([tag, mode, id], path)) = record(line) else { continue };
+            if mode == SUBMODULE {
+                gitlinks.push(path.clone());
+            }
             if mode == LINK {
                 links.push(path.clone());
             } else if mode == SUBMODULE && is_checked_out(&root.join(&path)) {
@@ -162,6 +173,8 @@ impl WorkTree {
             git: Git { root },
             objects,
             tracked,
+            index,
+            gitlinks,
             untracked,
             links,
             unwatched,
@@ -211,11 +224,6 @@ impl WorkTree {
     /// Returns the absolute paths of the untracked files with this name, in the directories that have tracked files.
     pub(crate) fn untracked_files_named(&self, name: &str) -> impl Iterator<Item = PathBuf> {
         self.untracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))
-    }
-
-    /// Returns the absolute paths of the tracked symbolic links.
-    pub(crate) fn links(&self) -> impl Iterator<Item = PathBuf> {
-        self.links.iter().map(|path| self.absolute(path))
     }
 
     /// Returns the absolute paths of the tracked files that a sparse checkout has.
@@ -300,7 +308,7 @@ impl WorkTree {
             revision.replace(self.absolute(path), Entry::File(StoredFile::new(&self.objects, id, path)));
         }
         // An unchanged link can lead to a changed file.
-        for path in self.links() {
+        for path in self.links.iter().map(|path| self.absolute(path)) {
             if let Ok(target) = path.read_link() {
                 revision.files.set(&path, link(&path, &target));
             }
@@ -351,7 +359,7 @@ impl WorkTree {
                 added.insert(new.clone());
             }
             match mode.as_str() {
-                "000000" | SUBMODULE => drop(added.insert(old.clone())),
+                ABSENT | SUBMODULE => drop(added.insert(old.clone())),
                 _ => restored.push((stored(objects, mode, id, old, &path)?, path)),
             }
         }

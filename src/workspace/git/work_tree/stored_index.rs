@@ -1,0 +1,71 @@
+//! Describes the staged files in a listing that can be stored, and compares a later index with it.
+//!
+//! `git write-tree` would name them more briefly, but it locks the index and writes objects.
+
+use std::path::Path;
+
+use foldhash::HashSet;
+
+use super::{Revision, WorkTree};
+use crate::workspace::git::listing::{ABSENT, LINK, PathChange, SUBMODULE, fields, record};
+
+impl WorkTree {
+    /// Returns the path, the mode and the object of each file that a check of the index sees.
+    pub(crate) fn staged_listing(&self) -> Vec<u8> {
+        self.staged_entries().flat_map(|entry| [entry, b"\0"]).collect::<Vec<_>>().concat()
+    }
+
+    /// Whether the listing gives the state of a path that is relative to the root. It does not for the files of
+    /// a submodule or of git itself.
+    pub(crate) fn lists_state_of(&self, path: &Path) -> bool {
+        !path.starts_with(".git") && !self.gitlinks.iter().any(|submodule| path.starts_with(submodule))
+    }
+
+    /// Returns the files of an earlier [`Self::staged_listing`], or `None` if more than regular files differ.
+    pub(crate) fn revision_of_listing(&self, listing: &[u8]) -> Option<Revision> {
+        let mut added: HashSet<&[u8]> = self.staged_entries().collect();
+        let removed: Vec<_> = fields(listing).filter(|entry| !added.remove(entry)).collect();
+
+        let mut changes = Vec::new();
+        for (entry, is_old) in added
+            .into_iter()
+            .map(|entry| (entry, false))
+            .chain(removed.into_iter().map(|entry| (entry, true)))
+        {
+            let ([_, mode, id], path) = record(entry)?;
+            if matches!(mode, LINK | SUBMODULE) || self.is_left_out(&path) {
+                return None;
+            }
+            let mode = if is_old { mode } else { ABSENT }.into();
+            changes.push(PathChange {
+                mode,
+                id: id.into(),
+                path,
+                renamed_to: None,
+                is_deleted: false,
+                is_unmerged: false,
+            });
+        }
+
+        // An edited file has an entry in both lists.
+        let edited: HashSet<_> =
+            changes.iter().filter(|change| change.mode != ABSENT).map(|change| change.path.clone()).collect();
+        changes.retain(|change| change.mode != ABSENT || !edited.contains(&change.path));
+
+        let mut revision = Revision::new(self.git.top());
+        self.undo_local_state(&mut revision).ok()?;
+        self.undo(&changes, &self.objects, &mut revision).ok()?;
+        Some(revision)
+    }
+
+    /// Returns the entries of the index, except those of `git add -N` and those that a sparse checkout leaves out.
+    fn staged_entries(&self) -> impl Iterator<Item = &[u8]> {
+        let unstaged = self.unstaged.iter().flatten();
+        let uncommitted: HashSet<_> =
+            unstaged.filter(|change| change.mode == ABSENT).map(|change| &change.path).collect();
+        let entries = fields(&self.index).zip(&self.tracked);
+        entries
+            .filter(move |(_, path)| !uncommitted.contains(path) && !self.is_left_out(path))
+            .map(|(entry, _)| entry)
+    }
+}
