@@ -3,7 +3,7 @@
 use std::{
     collections::{BTreeSet, HashMap},
     path::{Path, PathBuf},
-    sync::Arc,
+    sync::{Arc, OnceLock},
 };
 
 use memchr::memmem;
@@ -46,17 +46,16 @@ pub(crate) fn may_have_includes(source: &Source) -> bool {
 /// Finds the files that directly include `path`. Searches the resources of its build, or else its directory
 /// and the parent directory. `application.conf` counts as including the `reference.conf` next to it.
 pub(crate) fn find_includers(path: &Path, files: &Files) -> Vec<PathBuf> {
-    let modules;
-    let directories: Vec<&Path> = if let Some(root) = resources_root(path) {
-        modules = ModuleResources::for_enclosing_build(root, files);
-        let other_roots = modules.0.iter().map(PathBuf::as_path).filter(|other| *other != root);
-        other_roots.chain([root]).collect()
-    } else {
-        files.ancestors(path.parent().unwrap_or(path)).take(2).collect()
+    let in_build = resources_root(path).map(|root| (root, ModuleResources::for_enclosing_build(root, files)));
+    let directories: Vec<&Path> = match &in_build {
+        Some((root, modules)) => {
+            let other_roots = modules.with_includes(files).iter().map(PathBuf::as_path);
+            other_roots.filter(|other| other != root).chain([*root]).collect()
+        }
+        None => files.ancestors(path.parent().unwrap_or(path)).take(2).collect(),
     };
 
-    let indexes =
-        directories.into_iter().map(|directory| files.cached(directory, || Includers::of(directory, files)));
+    let indexes = directories.into_iter().map(|directory| Includers::of(directory, files));
     let explicit = indexes.filter_map(|index| index.0.get(path).cloned()).flatten();
 
     let application = path.ends_with(REFERENCE).then(|| path.with_file_name(APPLICATION));
@@ -75,7 +74,11 @@ pub(crate) fn find_reference_conf(path: &Path, files: &Files) -> Option<PathBuf>
 struct Includers(HashMap<PathBuf, Vec<PathBuf>>);
 
 impl Includers {
-    fn of(directory: &Path, files: &Files) -> Self {
+    fn of(directory: &Path, files: &Files) -> Arc<Self> {
+        files.cached(directory, || Self::read(directory, files))
+    }
+
+    fn read(directory: &Path, files: &Files) -> Self {
         let mut index = Self(HashMap::new());
         let mut pending = vec![files.list(directory)];
         while let Some(entries) = pending.pop() {
@@ -138,21 +141,32 @@ fn resolve_include(target: &str, includer: &Path, files: &Files) -> Option<PathB
 
     // The order of the class path is not known, so only one module may have the file.
     let modules = ModuleResources::for_enclosing_build(root, files);
-    let mut candidates = modules.0.iter().map(|resources| resources.join(resource_name)).filter(exists);
+    let mut candidates = modules.all.iter().map(|resources| resources.join(resource_name)).filter(exists);
     let first = candidates.next()?;
     candidates.next().is_none().then_some(first)
 }
 
 /// The main resource directories of all modules in a build.
 #[derive(Default)]
-struct ModuleResources(Vec<PathBuf>);
+struct ModuleResources {
+    all: Vec<PathBuf>,
+    with_includes: OnceLock<Vec<PathBuf>>,
+}
 
 impl ModuleResources {
     fn for_enclosing_build(resources: &Path, files: &Files) -> Arc<Self> {
         let Some(root) = build_root(resources, files) else { return Arc::default() };
         files.cached(root, || {
-            Self(JvmModules::below(root, files).0.iter().map(|module| module.join(MAIN_RESOURCES)).collect())
+            let all =
+                JvmModules::below(root, files).0.iter().map(|module| module.join(MAIN_RESOURCES)).collect();
+            Self { all, with_includes: OnceLock::new() }
         })
+    }
+
+    /// Few modules have any include, so asking each of them for each file would take most of the time.
+    fn with_includes(&self, files: &Files) -> &[PathBuf] {
+        let has_includes = |directory: &&PathBuf| !Includers::of(directory, files).0.is_empty();
+        self.with_includes.get_or_init(|| self.all.iter().filter(has_includes).cloned().collect())
     }
 }
 
