@@ -31,6 +31,9 @@ pub(crate) struct MavenProject {
     user_properties: Option<Arc<Pom>>,
 }
 
+/// A project with its default profiles. Each module that depends on it needs that, once for each of its own profiles.
+struct DefaultProject(Option<MavenProject>);
+
 /// A string with its properties expanded, and the name and location of the last property used.
 pub(crate) struct ExpandedPomValue<'a> {
     pub(crate) text: String,
@@ -76,8 +79,11 @@ impl MavenProject {
     /// differ, because the artifact then comes from a registry.
     pub(crate) fn find_module(&self, dependency: &PomDependency, files: &Files) -> Option<Self> {
         let PomDependency { group, artifact, .. } = dependency;
-        let module = Self::read(&find_pom(group, artifact, &self.chain[0], files)?.path, files)?
-            .with_default_profiles();
+        let path = &find_pom(group, artifact, &self.chain[0], files)?.path;
+        let module = files.cached(path, || {
+            DefaultProject(Self::read(path, files).map(|module| module.with_default_profiles()))
+        });
+        let module = module.0.clone()?;
 
         let managed = || {
             let (_, entry) =
