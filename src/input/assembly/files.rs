@@ -27,7 +27,9 @@ use crate::{
 };
 
 /// The memory budget for scanned file contents, which are cached because several readers search each file.
-const MAX_CACHED_BYTES: usize = 48 << 20;
+const MAX_CACHED_BYTES: usize = 96 << 20;
+/// The part of that budget for texts that only a search of the whole project would read again.
+const MAX_SPARE_BYTES: usize = 48 << 20;
 /// The total size of the files for which [`Files::derived`] keeps a value. A value is a few times as large as its file.
 const MAX_DERIVED_BYTES: usize = 64 << 20;
 
@@ -282,24 +284,25 @@ impl Files {
     /// Reads a file as part of a search through many mostly irrelevant files. The contents are cached only
     /// while the memory budget allows.
     pub(crate) fn scan(&self, path: &Path) -> Result<Source, ReadError> {
+        self.scan_within(MAX_CACHED_BYTES, path)
+    }
+
+    fn scan_within(&self, budget: usize, path: &Path) -> Result<Source, ReadError> {
         if let Some(cached) = self.cache.get::<Result<Source, ReadError>>(path) {
             return (*cached).clone();
         }
         let source = self.read(path)?;
-        if self.cached_bytes.load(Ordering::Relaxed) < MAX_CACHED_BYTES {
+        if self.cached_bytes.load(Ordering::Relaxed) < budget {
             self.cached(path, || Ok::<_, ReadError>(self.track_size(source.clone())));
         }
         Ok(source)
     }
 
-    /// Reads a file that only one reader searches, such as source code. Its text is not kept. Instead, the file is
-    /// marked as [blank](Self::is_blank) unless `is_needed` accepts it, so that it is not read again.
+    /// Like [`Self::scan`], for source code, which few readers search. The file is marked as [blank](Self::is_blank) unless
+    /// `is_needed` accepts it.
     #[cfg(feature = "tree-sitter")]
-    pub(crate) fn scan_once(&self, path: &Path, is_needed: fn(&Source) -> bool) -> Result<Source, ReadError> {
-        if let Some(cached) = self.cache.get::<Result<Source, ReadError>>(path) {
-            return (*cached).clone();
-        }
-        let source = self.read(path)?;
+    pub(crate) fn scan_code(&self, path: &Path, is_needed: fn(&Source) -> bool) -> Result<Source, ReadError> {
+        let source = self.scan_within(MAX_SPARE_BYTES, path)?;
         if !is_needed(&source) && !source.starts_with_nul_byte() {
             self.cached(path, || Blank);
         }
@@ -311,9 +314,11 @@ impl Files {
         self.cache.get::<Blank>(path).is_some()
     }
 
-    /// Frees the text of a file that is unlikely to be needed again.
+    /// Frees the text of a file that is unlikely to be needed again, if memory is short.
     pub(crate) fn evict(&self, path: &Path) {
-        if let Some(Ok(source)) = self.cache.remove::<Result<Source, ReadError>>(path).as_deref() {
+        if self.cached_bytes.load(Ordering::Relaxed) >= MAX_SPARE_BYTES
+            && let Some(Ok(source)) = self.cache.remove::<Result<Source, ReadError>>(path).as_deref()
+        {
             self.cached_bytes.fetch_sub(source.size_in_cache(), Ordering::Relaxed);
         }
     }

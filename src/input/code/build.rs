@@ -1,6 +1,6 @@
 //! An index of all source files in a repository, by package and by import.
 //!
-//! Each file is read once to build the index. Only the contents of modules that mention Kafka stay in memory.
+//! Each file is read once to build the index. The index holds only the contents of modules that mention Kafka.
 
 use std::{
     ffi::OsStr,

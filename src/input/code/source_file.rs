@@ -47,7 +47,7 @@ pub(super) struct SourceFile {
 impl SourceFile {
     pub(super) fn read(path: &Path, root: &Path, files: &Files) -> Option<Self> {
         let front_end = front_end(file_name(path))?;
-        let source = files.scan_once(path, is_worth_searching).ok()?;
+        let source = files.scan_code(path, is_worth_searching).ok()?;
         Some(Self::new(path, source, front_end, root, files))
     }
 
