@@ -66,7 +66,7 @@ fn shop(more: &[(&str, &str)]) -> Project {
         ("labels.json", "{\"bug\": \"red\"}\n"),
         ("labels.config", "bug=red\n"),
         ("start.sh", "echo start\n"),
-        ("index.html", "<p>Shop</p>\n"),
+        ("page.ts", "show('Shop');\n"),
     ]);
     for (path, text) in more {
         project.write(path, text);
@@ -91,9 +91,9 @@ fn an_edit_that_no_client_depends_on_needs_no_pass_with_a_record_and_one_without
         &[DOCUMENT],
         &[("README.md", DELETED), ("logo.png", "image")],
         &[(PRICES, &with_members)],
-        &[("labels.yml", "bug: blue\n"), ("labels.json", "{}\n"), ("labels.config", "bug=blue\n")],
+        &[("labels.yml", "bug: blue\n"), ("labels.json", "{}\n")],
         &[("start.sh", "echo stop\n")],
-        &[("index.html", "<p>Sale</p>\n")],
+        &[("page.ts", "show('Sale');\n")],
     ];
     for change in changes {
         stage(&project, change);
@@ -102,6 +102,9 @@ fn an_edit_that_no_client_depends_on_needs_no_pass_with_a_record_and_one_without
         assert_eq!([passes(&project), passes(&project)], [1, 0], "{change:?}");
         project.commit();
     }
+
+    stage(&project, &[("labels.config", "bug=blue\n")]);
+    assert_eq!(passes(&project), 0);
 }
 
 #[test]
@@ -117,7 +120,7 @@ fn a_change_that_a_search_or_a_listing_may_notice_needs_both_passes() {
         ("labels.yml", "services:\n  bug: {}\n".into()),
         ("labels.yml", "min.insync.replicas: 2\n".into()),
         ("labels.config", "compression.type=lz4\nbatch.size=9\n".into()),
-        ("index.html", "<p>Kafka</p>\n".into()),
+        ("page.ts", "show('Kafka');\n".into()),
         ("manual/start.md", "# A new directory\n".into()),
         ("chart/templates/notes.md", "A template\n".into()),
         (".gitattributes", "*.png binary\n".into()),
@@ -340,10 +343,9 @@ fn unstaged_and_untracked_files_need_no_pass() {
 
 #[test]
 fn a_policy_that_git_does_not_track_is_read_again() {
-    let elsewhere = Project::new();
     let project = shop(&[]);
     for (policy, passes) in
-        [(elsewhere.path().join("policy.toml"), 0), (project.path().join("policy.toml"), 1)]
+        [(project.path().join(".git/policy.toml"), 0), (project.path().join("policy.toml"), 1)]
     {
         let arguments: Vec<_> = HOOK.split(' ').chain(["--config", policy.to_str().unwrap()]).collect();
         fs::write(&policy, CLIENT.1).unwrap();

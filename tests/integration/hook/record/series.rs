@@ -400,5 +400,4 @@ fn the_quiet_hook_equals_the_whole_comparison() {
     for way in Way::VARIANTS.iter().filter(|way| **way != Way::Pulled) {
         assert!(outcomes.iter().any(|(step, _)| step.way == *way), "{way:?}");
     }
-    eprintln!("COUNTS {counts:?}");
 }
