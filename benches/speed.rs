@@ -144,19 +144,22 @@ fn compare_gates(binaries: &[PathBuf], temporary: &Path) {
     };
     let modules = temporary.join("modules");
     generate_modules(&modules);
-    let hook: [&[&str]; 2] = [&["check"], &["check", "--tracked", "--diff-base", "HEAD", "--quiet"]];
-    write(&modules.join("README.md"), "Changed.\n");
-    compare("hook, changed document, against a plain run", hook, &modules);
-    write(
-        &modules.join("service-0/src/main/java/app/Item0.java"),
+    let compare_hook = |title: &str, path: &str, text: &str| {
+        write(&modules.join(path), text);
+        assert!(Command::new("git").args(["add", path]).current_dir(&modules).status().unwrap().success());
+        compare(title, [&["check"], &["check", "--staged", "--diff-base", "HEAD", "--quiet"]], &modules);
+    };
+    compare_hook("hook, changed document, against a plain run", "README.md", "Changed.\n");
+    compare_hook(
+        "hook, changed class, against a plain run",
+        "service-0/src/main/java/app/Item0.java",
         "package app;\nrecord Item0(String name) {}\n",
     );
-    compare("hook, changed class, against a plain run", hook, &modules);
-    write(
-        &modules.join("service-0/src/main/resources/application-prod.yml"),
+    compare_hook(
+        "hook, changed client, against a plain run",
+        "service-0/src/main/resources/application-prod.yml",
         "spring.kafka.producer.acks: 1\n",
     );
-    compare("hook, changed client, against a plain run", hook, &modules);
 
     let required = temporary.join("required");
     for count in [100, 1_000] {
