@@ -51,7 +51,7 @@ Flags override everything else. The timeout in a client's files counts before a 
 
 Exit status: 0 for any answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is invalid \
 or lacks the requested headroom, if the inputs leave no such timeout, or if the pause reaches a limit of the client. With --fix, \
-1 unless --check then passes.
+1 unless --check then passes. Both exit with 2 if they judged no window.
 
   ackward txn-window .
   ackward txn-window --commit-interval 30s --commit-latency 12s \\
