@@ -95,10 +95,11 @@ pub(super) fn run(args: &mut CheckArgs, terminal: &mut Terminal) -> Result<Statu
     }
 
     let status = exit_status(&run);
-    // A message about an untouched file must appear on the next commit too.
+    // A message about an untouched file must appear on the next commit too, and a new finding may get one then.
+    let is_silent = terminal.message_count() == earlier_messages && run.report.findings.is_empty();
     if let Some(record) = &record
         && status == Status::Clean
-        && terminal.message_count() == earlier_messages
+        && is_silent
     {
         record.keep();
     }

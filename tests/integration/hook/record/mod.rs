@@ -311,6 +311,21 @@ fn a_run_with_a_message_or_status_2_leaves_no_record() {
 }
 
 #[test]
+fn a_new_finding_that_does_not_block_still_gets_its_notice_on_the_next_commit() {
+    let file = "src/main/resources/application.yml";
+    let policy = "client = '3.9.1'\nfail-on = 'error'\n";
+    let project = shop(&[("ackward.toml", policy), (file, "spring.kafka.producer.acks: all\n")]);
+    let ended =
+        "# ackward: ignore[idempotence-silently-off] until=2020-01-31 old\nspring.kafka.producer.acks: 1\n";
+    stage(&project, &[(file, ended)]);
+    project.run_line(HOOK).assert_status(0);
+    project.commit();
+
+    stage(&project, &[DOCUMENT]);
+    assert!(project.run_line(HOOK).err.contains("exception ended"));
+}
+
+#[test]
 fn a_record_has_its_day_only_if_an_exception_can_end() {
     let has_day = |until: &str| {
         let text = format!(
