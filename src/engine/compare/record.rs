@@ -111,6 +111,10 @@ impl RecordFile {
 
     /// Replaces the record with that of a run that has printed nothing.
     pub(crate) fn write(&self, recording: &Recording) -> io::Result<()> {
+        if !self.work_tree.is_disk_unchanged() {
+            return Err(io::Error::other("a file changed during the run"));
+        }
+
         let accesses = recording.accesses();
         let is_in_tree = |path: &Path| {
             self.staged.path_in_repository(path).is_some_and(|real| self.work_tree.lists_state_of(&real))

@@ -25,6 +25,10 @@ use crate::{
     },
 };
 
+/// A file of `git add -N` is not committed, so it has to count as added and not as empty.
+const LIST_UNSTAGED: [&str; 6] =
+    ["diff-files", "--raw", "-z", "--no-abbrev", "--ignore-submodules", "--ita-invisible-in-index"];
+
 /// A repository with its index and its untracked paths. Paths in the fields are relative to its root.
 pub(crate) struct WorkTree {
     pub(crate) git: Git,
@@ -126,9 +130,6 @@ impl WorkTree {
 
     /// Like [`Self::at`], but the index stands for the current files, as if the unstaged changes were stashed.
     pub(crate) fn staged_at(directory: &Path) -> Result<Self, GitError> {
-        // A file of `git add -N` is not committed, so it has to count as added and not as empty.
-        const LIST_UNSTAGED: [&str; 6] =
-            ["diff-files", "--raw", "-z", "--no-abbrev", "--ignore-submodules", "--ita-invisible-in-index"];
         let root = root_of(directory)?;
 
         // In a small repository, the hook spends most of its time waiting for git, so this listing runs beside the others.

@@ -6,13 +6,23 @@ use std::path::Path;
 
 use foldhash::HashSet;
 
-use super::{Revision, WorkTree};
-use crate::workspace::git::listing::{ABSENT, LINK, PathChange, SUBMODULE, fields, record};
+use super::{LIST_UNSTAGED, Revision, WorkTree};
+use crate::workspace::git::{
+    history::run_git,
+    listing::{ABSENT, LINK, PathChange, SUBMODULE, changes, fields, record},
+};
 
 impl WorkTree {
     /// Returns the path, the mode and the object of each file that a check of the index sees.
     pub(crate) fn staged_listing(&self) -> Vec<u8> {
         self.staged_entries().flat_map(|entry| [entry, b"\0"]).collect::<Vec<_>>().concat()
+    }
+
+    /// Whether each file that is read from the disk still equals its staged object. An editor may save one during a run.
+    pub(crate) fn is_disk_unchanged(&self) -> bool {
+        let known: HashSet<_> = self.unstaged.iter().flatten().map(|change| &change.path).collect();
+        run_git(self.git.top(), LIST_UNSTAGED)
+            .is_ok_and(|listing| changes(&listing).iter().all(|change| known.contains(&change.path)))
     }
 
     /// Whether the listing gives the state of a path that is relative to the root. It does not for the files of
@@ -26,7 +36,7 @@ impl WorkTree {
         let mut added: HashSet<&[u8]> = self.staged_entries().collect();
         let removed: Vec<_> = fields(listing).filter(|entry| !added.remove(entry)).collect();
 
-        let mut changes = Vec::new();
+        let mut differences = Vec::new();
         for (entry, is_old) in added
             .into_iter()
             .map(|entry| (entry, false))
@@ -37,7 +47,7 @@ impl WorkTree {
                 return None;
             }
             let mode = if is_old { mode } else { ABSENT }.into();
-            changes.push(PathChange {
+            differences.push(PathChange {
                 mode,
                 id: id.into(),
                 path,
@@ -48,13 +58,16 @@ impl WorkTree {
         }
 
         // An edited file has an entry in both lists.
-        let edited: HashSet<_> =
-            changes.iter().filter(|change| change.mode != ABSENT).map(|change| change.path.clone()).collect();
-        changes.retain(|change| change.mode != ABSENT || !edited.contains(&change.path));
+        let edited: HashSet<_> = differences
+            .iter()
+            .filter(|change| change.mode != ABSENT)
+            .map(|change| change.path.clone())
+            .collect();
+        differences.retain(|change| change.mode != ABSENT || !edited.contains(&change.path));
 
         let mut revision = Revision::new(self.git.top());
         self.undo_local_state(&mut revision).ok()?;
-        self.undo(&changes, &self.objects, &mut revision).ok()?;
+        self.undo(&differences, &self.objects, &mut revision).ok()?;
         Some(revision)
     }
 
@@ -67,5 +80,30 @@ impl WorkTree {
         entries
             .filter(move |(_, path)| !uncommitted.contains(path) && !self.is_left_out(path))
             .map(|(entry, _)| entry)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    #[test]
+    fn a_file_that_is_saved_during_a_run_is_noticed_unless_git_supplies_it() {
+        let directory = tempfile::tempdir().unwrap();
+        let write = |name: &str, text: &str| fs::write(directory.path().join(name), text).unwrap();
+        write("staged", "1");
+        write("unstaged", "1");
+        for command in [["init", "-q"], ["add", "."]] {
+            run_git(directory.path(), command).unwrap();
+        }
+        write("unstaged", "22");
+        let work_tree = WorkTree::staged_at(directory.path()).unwrap();
+
+        write("unstaged", "333");
+        assert!(work_tree.is_disk_unchanged());
+        write("staged", "22");
+        assert!(!work_tree.is_disk_unchanged());
     }
 }
