@@ -16,7 +16,7 @@ use crate::base::source::{
     watched::{Lookups, TextUse},
 };
 
-/// Records every access to another file system, so that an editor can detect when to check again.
+/// Records every access to another file system, so that an editor or a comparison can tell which changes matter.
 #[derive(Debug)]
 pub struct Recording {
     inner: Arc<dyn FileSystem>,
@@ -93,7 +93,7 @@ impl Recording {
         self.lookups.as_ref().map_or_default(|lookups| lookups.keys())
     }
 
-    /// Returns the files without the recording, for a check of the record itself.
+    /// Returns the files without the recording, to compare them with another revision.
     pub(crate) fn unrecorded(&self) -> &dyn FileSystem {
         &*self.inner
     }

@@ -53,6 +53,7 @@ impl Check {
     }
 
     /// Returns the record of a run, if it is the quiet hook and reads only staged files and those outside the repository.
+    /// `shows_only_new_problems` rules out `--render`, whose programs have inputs that no recording shows.
     fn record_file(&self, options: &RunOptions, (work_tree, staged): &TrackedFiles) -> Option<RecordFile> {
         let is_quiet_hook = options.reads_index
             && options.shows_only_new_problems

@@ -25,7 +25,7 @@ use crate::{
     input::{
         assembly::WORD_ENDINGS,
         reader::is_candidate,
-        search::{HAS_TRIGGER, HAS_TRIGGER_ON_DISK},
+        search::{HAS_TRIGGER, HAS_TRIGGER_ONCE_DECODED},
     },
     workspace::git::{Revision, Snapshot, display_path},
 };
@@ -55,7 +55,8 @@ enum Use {
 
 /// Every probe that a search uses. A stored query has only the id of its probe.
 fn probes() -> Vec<&'static dyn AnyProbe> {
-    let of_any_file: [&dyn AnyProbe; 4] = [&HAS_TRIGGER, &HAS_TRIGGER_ON_DISK, &PARSED_ALONE, &WORD_ENDINGS];
+    let of_any_file: [&dyn AnyProbe; 4] =
+        [&HAS_TRIGGER, &HAS_TRIGGER_ONCE_DECODED, &PARSED_ALONE, &WORD_ENDINGS];
     let probes = of_any_file.into_iter();
     #[cfg(feature = "tree-sitter")]
     let probes = probes.chain(crate::input::code::PROBES);
@@ -123,7 +124,7 @@ impl Dependencies {
             (None, None) => false,
             (Some(FileKind::File), Some(FileKind::File)) => {
                 let search = match used {
-                    _ if is_read_after_pass(path) => None,
+                    _ if counts_without_access(path) => None,
                     None | Some(Use::LookedFor) => return false,
                     Some(Use::Searched(index)) => self.searches.get(index),
                     Some(Use::Consulted) => None,
@@ -152,9 +153,9 @@ impl Dependencies {
     }
 }
 
-/// Whether a file may count although the pass has not read it. Policies are compared later, and attributes change the
+/// Whether every edit to a file counts, even if the pass has not read it. Policies are compared later, and attributes change the
 /// text of other files.
-fn is_read_after_pass(path: &Path) -> bool {
+fn counts_without_access(path: &Path) -> bool {
     path.extension().is_some_and(|extension| extension == "toml") || path.ends_with(".gitattributes")
 }
 

@@ -68,10 +68,11 @@ pub(crate) struct ClassifiedFile {
     is_unrelated: bool,
 }
 
-/// Parses a file that belongs to no client of another file. Most such files are unrelated to Kafka.
+/// Parses a file that belongs to no client of another file. Most such files are unrelated to Kafka, and the run leaves them out.
 pub(crate) static PARSED_ALONE: Probe<ClassifiedFile> = Probe {
     name: "parsed alone",
     answer: |source| ClassifiedFile::new(Arc::new(logs::parse(source.clone()))),
+    has_same_effect: |old, new| old.is_unrelated && new.is_unrelated,
 };
 
 impl ClassifiedFile {
@@ -82,13 +83,6 @@ impl ClassifiedFile {
             && file.gaps().is_empty()
             && !may_configure_librdkafka(file.whole());
         Self { file, classification, is_unrelated }
-    }
-}
-
-/// Two versions of a file are the same to a run only if it leaves out both.
-impl PartialEq for ClassifiedFile {
-    fn eq(&self, other: &Self) -> bool {
-        self.is_unrelated && other.is_unrelated
     }
 }
 

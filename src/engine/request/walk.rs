@@ -19,7 +19,7 @@ use crate::{
     input::{
         layout::{SkipReason, is_copy, skip_reason},
         reader::is_candidate,
-        search::{HAS_TRIGGER_ON_DISK, is_searched},
+        search::{HAS_TRIGGER_ONCE_DECODED, is_searched},
     },
 };
 
@@ -263,7 +263,7 @@ fn classify_entry(file: DirEntry, file_system: &dyn FileSystem) -> Option<WalkEn
         // A file without a reader is only searched for signs of a client.
         let read = || file_system.read_source(&file.path, &lossy_name(&file));
         let source = (file.kind == FileKind::File).then(read)?.ok()?;
-        return source.probe(&HAS_TRIGGER_ON_DISK).then_some(WalkEntry::File(file.path));
+        return source.probe(&HAS_TRIGGER_ONCE_DECODED).then_some(WalkEntry::File(file.path));
     }
     if file.kind == FileKind::File || file_system.is_file(&file.path) {
         return Some(WalkEntry::File(file.path));

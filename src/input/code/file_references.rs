@@ -22,7 +22,7 @@ const EXTENSIONS: [&str; 3] = [".properties", ".config", ".conf"];
 const MAX_PATH_LENGTH: usize = 256;
 
 pub(super) static QUOTED_PATHS: Probe<Vec<String>> =
-    Probe { name: "quoted paths", answer: |source| quoted_paths(source.bytes()).collect() };
+    Probe::new("quoted paths", |source| quoted_paths(source.bytes()).collect());
 
 /// A string literal outside tests that ends with the name of a settings file.
 pub(crate) struct FileReference {

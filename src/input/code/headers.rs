@@ -11,7 +11,7 @@ use crate::base::{
 /// The maximum number of bytes to search in a declaration's header.
 pub(super) const MAX_HEADER: usize = 2048;
 
-pub(super) static PACKAGE: Probe<String> = Probe { name: "package", answer: package };
+pub(super) static PACKAGE: Probe<String> = Probe::new("package", package);
 
 pub(super) static IMPORTS: KeyProbe = KeyProbe {
     name: "imports",

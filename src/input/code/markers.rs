@@ -63,12 +63,9 @@ impl Searchers {
 
 /// Whether source text may set a Kafka setting or construct a client. A file that only uses a client has no
 /// marker.
-pub(super) static HAS_MARKER: Probe<bool> = Probe {
-    name: "has a marker",
-    answer: |source| {
-        front_end(source.file_name()).is_some_and(|front_end| has_marker(front_end, source.bytes()))
-    },
-};
+pub(super) static HAS_MARKER: Probe<bool> = Probe::new("has a marker", |source| {
+    front_end(source.file_name()).is_some_and(|front_end| has_marker(front_end, source.bytes()))
+});
 
 fn has_marker(front_end: &FrontEnd, text: &[u8]) -> bool {
     static MARKERS: Searchers = Searchers::new();

@@ -60,7 +60,7 @@ pub(crate) use self::{
     local_values::only_configures_tests,
     names::{guarantee_key, has_client_prefix, has_client_settings, mentions, squash, tuning_key, words},
     outline::{Line, Outline, Section},
-    scope::{HAS_TRIGGER_ON_DISK, has_trigger, is_documentation, is_searched, is_worth_searching},
+    scope::{HAS_TRIGGER_ONCE_DECODED, has_trigger, is_documentation, is_searched, is_worth_searching},
     tools::is_not_a_client,
     types::{LibraryUse, Sign, Spelling, Subject},
     weak::{Weakening, literal, strong_value},

@@ -63,12 +63,15 @@ pub(crate) fn is_documentation(path: &Path) -> bool {
 }
 
 pub(crate) static HAS_TRIGGER: Probe<bool> =
-    Probe { name: "has a trigger", answer: |source| has_trigger(source.file_name(), source.bytes()) };
+    Probe::new("has a trigger", |source| has_trigger(source.file_name(), source.bytes()));
 
-pub(crate) static HAS_TRIGGER_ON_DISK: Probe<bool> = Probe {
-    name: "has a trigger on disk",
-    answer: |source| may_have_signs(source.file_name(), source.bytes()),
-};
+/// Like [`is_worth_searching`], for a file that is not decoded yet. Decoding all of a binary file would take very long.
+pub(crate) static HAS_TRIGGER_ONCE_DECODED: Probe<bool> =
+    Probe::new("has a trigger once decoded", |source| {
+        let bytes = source.bytes();
+        let start = decode(&bytes[..bytes.len().min(4 * HEADER_BYTES)]);
+        !header(start.as_bytes()).contains(&0) && has_trigger(source.file_name(), decode(bytes).as_bytes())
+    });
 
 /// Whether a file may have signs. This costs a small fraction of the search.
 pub(crate) fn is_worth_searching(source: &Source) -> bool {
@@ -77,12 +80,6 @@ pub(crate) fn is_worth_searching(source: &Source) -> bool {
 
 pub(crate) fn has_trigger(name: &str, bytes: &[u8]) -> bool {
     !header(bytes).contains(&0) && (AUTOMATON.is_match(bytes) || name.contains("afka")) && is_searched(name)
-}
-
-/// Like [`is_worth_searching`], for a file as it is on disk. Decoding all of a binary file would take very long.
-fn may_have_signs(name: &str, bytes: &[u8]) -> bool {
-    let start = decode(&bytes[..bytes.len().min(4 * HEADER_BYTES)]);
-    !header(start.as_bytes()).contains(&0) && has_trigger(name, decode(bytes).as_bytes())
 }
 
 /// Returns the parts of a file that may have signs, in order. In a large file that never mentions Kafka, a setting

@@ -17,6 +17,15 @@ pub(crate) struct Probe<T> {
     /// A name that no other probe has.
     pub(crate) name: &'static str,
     pub(crate) answer: fn(&Source) -> T,
+    /// Whether a run goes on in the same way after either answer.
+    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "only git has two versions"))]
+    pub(crate) has_same_effect: fn(&T, &T) -> bool,
+}
+
+impl<T: PartialEq> Probe<T> {
+    pub(crate) const fn new(name: &'static str, answer: fn(&Source) -> T) -> Self {
+        Self { name, answer, has_same_effect: T::eq }
+    }
 }
 
 /// A probe that finds the keys of a file for an index. Only the keys that the run looks up count as its answer.
@@ -83,7 +92,7 @@ impl Source {
         self.0.text.search([]).bytes().len()
     }
 
-    pub(crate) fn probe<T: PartialEq>(&self, probe: &Probe<T>) -> T {
+    pub(crate) fn probe<T>(&self, probe: &Probe<T>) -> T {
         self.0.text.answer(Query::Probe(probe.id()), || (probe.answer)(self))
     }
 
@@ -93,14 +102,14 @@ impl Source {
     }
 }
 
-impl<T: PartialEq> AnyProbe for Probe<T> {
+impl<T> AnyProbe for Probe<T> {
     fn id(&self) -> u64 {
         stable_hash(self.name)
     }
 
     #[cfg(feature = "system")]
     fn answers_alike(&self, [old, new]: [&Source; 2], _: &HashSet<u64>) -> bool {
-        (self.answer)(old) == (self.answer)(new)
+        (self.has_same_effect)(&(self.answer)(old), &(self.answer)(new))
     }
 }
 

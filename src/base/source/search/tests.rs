@@ -6,8 +6,8 @@ use crate::base::source::{
     watched::{Lookups, TextUse},
 };
 
-static LINE_COUNT: Probe<usize> = Probe { name: "line count", answer: Source::line_count };
-static UNLISTED: Probe<bool> = Probe { name: "unlisted", answer: |_| true };
+static LINE_COUNT: Probe<usize> = Probe::new("line count", Source::line_count);
+static UNLISTED: Probe<bool> = Probe::new("unlisted", |_| true);
 static WORDS: KeyProbe = KeyProbe {
     name: "words",
     for_each_key: |source, add| source.bytes().split(|byte| *byte == b' ').for_each(add),

@@ -215,6 +215,7 @@ fn only_the_quiet_hook_keeps_a_record_and_only_for_its_own_options() {
         "check --tracked --diff-base HEAD --quiet",
         "check --staged --diff-base main --quiet",
         "check --staged --diff-base HEAD --quiet --format json",
+        "check --staged --diff-base HEAD --quiet --render",
         "check --staged --diff-base HEAD --quiet .",
     ];
     for line in others {
