@@ -258,3 +258,12 @@ fn flink_sink_is_transactional_only_with_checkpoints() {
         assert_eq!(guarantee_cells(&project, "--client 3.9.1", &["transactional"]), expected, "{statement}");
     }
 }
+
+#[test]
+fn a_transactional_channel_is_ordered_once_every_failed_send_aborts() {
+    let project = channel("transactional.id=a acks=all enable.idempotence=true");
+
+    for (release, expected) in [("3.1.2", "unknown"), ("3.2.0", "yes")] {
+        assert_eq!(guarantee_cells(&project, &format!("--client {release}"), &["ordered"]), expected);
+    }
+}

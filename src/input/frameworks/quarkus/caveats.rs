@@ -61,8 +61,8 @@ fn resend_caveat(draft: &ClientDraft, prefixes: &[&str], environment: &Environme
     let reason = "the connector sends a failed record again while later ones go ahead";
     let caveat = Caveat { remedy: Some(remedy), ..Caveat::new(DeliveryGuarantee::Ordered, reason, None) };
     Some(if draft.winning_setting("transactional.id").is_some() {
-        // From 3.2.0, every failed send makes the transaction abort.
-        Caveat { releases: releases!("0.9.0.0".."3.1.2"), ..caveat }
+        // From kafka-clients 3.2.0, every failed send makes the transaction abort (KAFKA-9279).
+        Caveat { releases: releases!("0.9.0.0".."3.2.0"), ..caveat }
     } else if in_flight.is_none() || waits.is_none() || retries == Some(None) {
         caveat
     } else {
