@@ -35,6 +35,23 @@ pub(super) fn closest_key(name: &str, is_candidate: impl Fn(KeyId) -> bool) -> O
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, key)| key)
         .or_else(|| keys_with_similar_words(name).into_iter().find(|key| is_candidate(*key)))
+        .or_else(|| key_with_other_last_word(name).filter(|key| is_candidate(*key)))
+}
+
+/// Returns the only long key that `name` spells up to its last word, with at most one typo. Five words identify a key,
+/// so `max.in.flight.requests.per.session` is no plugin's own name.
+fn key_with_other_last_word(name: &str) -> Option<KeyId> {
+    const MIN_SHARED_WORDS: usize = 5;
+
+    let (start, _) = name.rsplit_once('.')?;
+    let mut keys = KeyId::all().filter(|key| {
+        key.name().rsplit_once('.').is_some_and(|(intended, _)| {
+            spelling::distance_within(start, intended, 1).is_some()
+                && intended.split('.').count() >= MIN_SHARED_WORDS
+        })
+    });
+    let key = keys.next()?;
+    keys.next().is_none().then_some(key)
 }
 
 /// Returns the keys that differ from `name` in at most one word; see [`has_similar_words`].
@@ -158,6 +175,9 @@ mod tests {
             ("connection.max.idle.ms", "connections.max.idle.ms"),
             ("request.timeouts.ms", "request.timeout.ms"),
             ("lnigre.ms", "linger.ms"),
+            ("max.in.flight.requests.per.session", "max.in.flight.requests.per.connection"),
+            ("max.in.flights.requests.per.session", "max.in.flight.requests.per.connection"),
+            ("max.inflight.requests.per.broker", "max.in.flight.requests.per.connection"),
         ] {
             assert_eq!(closest_key(typo, |_| true).map(KeyId::name), Some(intended), "{typo}");
         }
@@ -180,6 +200,9 @@ mod tests {
             "cluster.id",
             "timer.ms",
             "maximum.records",
+            "max.in.flight.messages.per.session",
+            "sasl.login.callback.handler.options",
+            "sasl.oauthbearer.client.credentials.client.tenant",
         ] {
             assert_eq!(closest_key(name, |_| true), None, "{name}");
         }
