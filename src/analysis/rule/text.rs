@@ -1,8 +1,10 @@
 //! Reads settings as text, for the rules that check a file instead of a resolved client.
 
+use std::ptr;
+
 use super::input::RuleInput;
 use crate::{
-    input::client::ClientEntry,
+    input::client::{ClientEntry, LayeredClient},
     kafka::{Type, Value, java_trim},
     model::effective::is_placeholder,
 };
@@ -42,12 +44,34 @@ impl<'a> ClientEntry<'a> {
     pub(super) fn equals_ignore_case(self, word: &str) -> bool {
         self.trimmed_marked_value().eq_ignore_ascii_case(word)
     }
+
+    /// Whether this entry has another value than `other`, and is in a file or a profile that overrides that of `other`.
+    fn is_meant_to_override(self, other: Self) -> bool {
+        let Some((own, lower)) = self.setting().zip(other.setting()) else { return false };
+        let is_in_later_file = || {
+            let settings = self.client().layered().into_iter().flat_map(LayeredClient::settings);
+            self.client().declared().is_some()
+                && self.source().name() != other.source().name()
+                && settings
+                    .take_while(|setting| !ptr::eq(*setting, own))
+                    .any(|setting| ptr::eq(setting, lower))
+        };
+
+        self.trimmed_marked_value() != other.trimmed_marked_value()
+            && own.rank().zip(lower.rank()).map_or_else(is_in_later_file, |(own, lower)| own > lower)
+    }
 }
 
 impl<'a> RuleInput<'a> {
     /// Returns the effective entry for `key`.
     pub(super) fn get(&self, key: &str) -> Option<ClientEntry<'a>> {
         self.client.last(key)
+    }
+
+    /// Whether `misnamed` is only an attempt to override the value that a lower layer gives `key`. Beside the real key, such
+    /// a name is probably the application's own.
+    pub(super) fn fails_to_override(&self, misnamed: ClientEntry<'_>, key: &str) -> bool {
+        self.get(key).is_some_and(|real| misnamed.is_meant_to_override(real))
     }
 
     /// Whether the file has an entry for a key.

@@ -4,6 +4,7 @@ mod evidence;
 mod explicit_mistakes;
 mod guessed_inputs;
 mod guesses;
+mod masked_keys;
 mod single_findings;
 mod stages;
 mod unknown_values;

@@ -229,7 +229,7 @@ fn report_typo(
     intended: Option<&'static str>,
     known_keys: impl Iterator<Item = &'static str>,
 ) {
-    let slip = slips::find_slip(cx.file, name, known_keys);
+    let slip = slips::find_slip(cx.file, entry, name, known_keys);
     let Some((rule, intended)) = slip.or(intended.map(|key| (FileRule::MisspeltKey, key))) else {
         return;
     };

@@ -201,7 +201,7 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &st
     };
     if let Some(key) = normalize_key_style(name).filter(is_plausible) {
         // An application may keep settings under its own names, next to the client's.
-        if !file.is_prefixed() && !file.sets_key(key) {
+        if !file.is_prefixed() && (!file.sets_key(key) || file.fails_to_override(entry, key.name())) {
             report_misnamed_key(
                 cx,
                 FileRule::KeyInOtherStyle,
@@ -221,9 +221,12 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &st
         report_misnamed_key(cx, FileRule::PrefixedKeyIgnored, entry, releases_with_key(key, clients), None)
             .grade(severity, Outcome::Ignored)
             .renames_to(key.name());
-    } else if let Some((rule, key)) =
-        slips::find_slip(file, name, KeyId::all().filter(|key| key.name().starts_with(name)).map(KeyId::name))
-        && let Some(key) = KeyId::named(key).filter(|key| is_read(*key))
+    } else if let Some((rule, key)) = slips::find_slip(
+        file,
+        entry,
+        name,
+        KeyId::all().filter(|key| key.name().starts_with(name)).map(KeyId::name),
+    ) && let Some(key) = KeyId::named(key).filter(|key| is_read(*key))
     {
         report_misnamed_key(cx, rule, entry, releases_with_key(key, clients), Some(key));
     }

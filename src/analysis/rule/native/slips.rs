@@ -3,15 +3,18 @@
 use super::foreign::{Foreign, KeyOwner};
 use crate::{
     analysis::rule::{definition::FileRule, input::RuleInput, nearest},
+    input::client::ClientEntry,
     kafka::KeyId,
 };
 
 /// Names that applications and connectors commonly define themselves, although they resemble a key.
 const OWN_NAMES: [&str; 2] = ["topic.regex", "window.size"];
 
-/// Returns the key among `known_keys` that `name` stands for, and the rule that reports the slip in `file`.
+/// Returns the key among `known_keys` that `name`, the end of an entry's key, stands for, and the rule that reports the
+/// slip in `file`.
 pub(super) fn find_slip(
     file: &RuleInput<'_>,
+    entry: ClientEntry<'_>,
     name: &str,
     known_keys: impl Iterator<Item = &'static str>,
 ) -> Option<(FileRule, &'static str)> {
@@ -21,7 +24,7 @@ pub(super) fn find_slip(
     }
     let (rule, key) = closest_by_slip(name, known_keys)?;
     // Beside the real key, the name is probably the application's.
-    file.get(key).is_none().then_some((rule, key))
+    (!file.has(key) || file.fails_to_override(entry, key)).then_some((rule, key))
 }
 
 /// Like [`find_slip`], but without regard to the rest of the file.

@@ -157,8 +157,8 @@ fn check_unknown_name(cx: &mut FileContext<'_>, entry: ClientEntry<'_>, name: &s
     let named = ["", ".ms", ".bytes"].iter().find_map(|unit| KeyId::named(&format!("{dotted}{unit}")));
     let named =
         named.filter(|key| clients.is_empty() || clients.iter().any(|client| key.is_known_to(*client)));
-    // The application uses the name itself if the key is set elsewhere or a placeholder refers to it.
-    if named.is_some_and(|key| file.sets_key(key)) {
+    // The application uses the name itself if the key is set beside it or a placeholder refers to it.
+    if named.is_some_and(|key| file.sets_key(key) && !file.fails_to_override(entry, key.name())) {
         return;
     }
 

@@ -47,7 +47,7 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
             let may_be_typo = entry.key.len() >= MIN_TYPO_LENGTH;
             let typo =
                 if may_be_typo { nearest::closest_name(KeyOwner::Broker.keys(), entry.key) } else { None };
-            let slip = || find_slip(cx.file, entry.key, KeyOwner::Broker.keys());
+            let slip = || find_slip(cx.file, entry, entry.key, KeyOwner::Broker.keys());
             let Some((rule, intended)) = typo.map(|key| (FileRule::MisspeltKey, key)).or_else(slip) else {
                 continue;
             };

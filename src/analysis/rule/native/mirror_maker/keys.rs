@@ -40,7 +40,7 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
         };
         // MirrorMaker has keys of its own that start like a client's, such as `admin.timeout.ms`.
         if parts.client.is_some()
-            && let Some((rule, intended)) = find_slip(cx.file, entry.key, known_keys())
+            && let Some((rule, intended)) = find_slip(cx.file, entry, entry.key, known_keys())
         {
             cx.report_at(rule, entry).arg(Argument::Meant, intended);
         } else if let Some(client) = parts.receiver() {
@@ -49,7 +49,9 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
             });
         } else if parts.client.is_none() && are_clusters_known {
             let typo = suggest_mirror_maker_key(parts.name).map(|key| (FileRule::MisspeltKey, key));
-            if let Some((rule, intended)) = typo.or_else(|| find_slip(cx.file, parts.name, known_keys())) {
+            if let Some((rule, intended)) =
+                typo.or_else(|| find_slip(cx.file, entry, parts.name, known_keys()))
+            {
                 let prefix = entry.key.strip_suffix(parts.name).unwrap_or_default();
                 cx.report_at(rule, entry).arg(Argument::Meant, format!("{prefix}{intended}"));
             }
