@@ -178,11 +178,16 @@ fn the_library_is_detected_per_client_in_a_mixed_repository() {
 #[test]
 fn a_release_specific_keyword_is_an_error_only_if_the_release_is_pinned() {
     let code = ("app.py", "from kafka import KafkaProducer\nKafkaProducer(buffer_memory=1)\n");
-    assert_eq!(problems(&Project::repository(&[code]), ""), ["2 warning unknown-key-rejected"]);
-    assert_eq!(
-        problems(&Project::repository(&[code, ("requirements.txt", "kafka-python==3.0.2")]), ""),
-        ["2 error unknown-key-rejected"]
-    );
+    for (requirement, severity) in
+        [("", "info"), ("kafka-python", "warning"), ("kafka-python==3.0.2", "error")]
+    {
+        let project = Project::repository(&[code, ("requirements.txt", requirement)]);
+        let report = project.json("check --select unknown-key-rejected");
+        assert_eq!(rows(&report["findings"], &["severity"]), [severity], "{requirement}");
+    }
+
+    let in_no_release = ("app.py", "from kafka import KafkaProducer\nKafkaProducer(buffer_bytes=1)\n");
+    assert_eq!(problems(&Project::repository(&[in_no_release]), ""), ["2 error unknown-key-rejected"]);
 }
 
 #[test]

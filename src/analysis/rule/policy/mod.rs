@@ -47,6 +47,8 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::code_may_override_shared_config, Action::Info("code may set the missing key")),
     (reasons::code_may_set_the_sasl_mechanism, Action::Warning("code may set the mechanism")),
     (reasons::key_exists_in_another_release, Action::Warning("another release has this key")),
+    (reasons::key_suggests_another_release, Action::Info("the release is assumed")),
+    (reasons::key_suggests_another_release, Action::RemoveFix),
     (
         reasons::application_may_alias_the_key,
         Action::Info("the application may have its own name for the key"),

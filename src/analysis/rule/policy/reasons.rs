@@ -19,7 +19,10 @@ use crate::{
     },
     base::{rule_id, spelling, stage::Stage},
     input::{
-        client::{BranchVariation, Client, ClientEntry, ExactlyOnceSink, Explicit, Inference, OtherReader},
+        client::{
+            BranchVariation, Client, ClientEntry, ExactlyOnceSink, Explicit, Inference, OtherReader,
+            ReleaseSource,
+        },
         document::{ClientKind, Host},
         frameworks::config_source::is_application_file,
         layout::{is_form, is_source_code},
@@ -80,6 +83,13 @@ pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Fin
     !releases.is_empty()
         && !releases.overlaps(finding.releases)
         && input.client.layered().is_some_and(|client| client.release_source.is_assumed())
+}
+
+/// Like [`key_exists_in_another_release`], if no dependency file names the library. The key is then the only sign of the
+/// release. With an open range, a fresh install gets the assumed one.
+pub(super) fn key_suggests_another_release(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    key_exists_in_another_release(input, finding)
+        && input.client.layered().is_some_and(|client| client.release_source == ReleaseSource::Newest)
 }
 
 /// Whether an application-defined key below the client's prefix, such as `idempotence` or `autoCommit`, probably
