@@ -161,6 +161,7 @@ fn correct_by_surroundings<'a>(
         downgrade_if_protocol_is_deployed(finding, part, inventory, in_containers);
         downgrade_if_production_sets_key(finding, part, &inventory.files);
         project_text::downgrade_if_login_is_supplied(finding, file, cache);
+        project_text::downgrade_if_code_is_absent(finding, part, cache);
         assumptions.downgrade_if_handled_in_code(finding);
         // Only Java's own keys and code outweigh a project that names another library.
         if PolicyFlag::AsksForRelease.applies_to(finding)

@@ -12,8 +12,9 @@ use crate::{
     input::{
         assembly::Files,
         client::{Client, LayeredClient},
+        frameworks::config_source::is_application_file,
         layout::{STDIN, is_source_code, module_of, modules_sharing_settings},
-        ownership::search_module,
+        ownership::{ProjectSearch, search_module},
         search::{
             access::KeyConstant,
             lookups::{FileUses, KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, supplies_login},
@@ -97,6 +98,30 @@ fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Client) -> 
     file.is_declared
         || file.task.applied.complete
         || loaded.any(|whole_file| whole_file.name() == source.name())
+}
+
+/// Lowers the ignored, only address of a deployed Spring application to an info, if the project has no code in which to
+/// find its look-up. An application without an address fails at once, so a miss is cheap.
+pub(crate) fn downgrade_if_code_is_absent(finding: &mut Finding, client: &Client, files: &Files) {
+    let source = client.source();
+    if !finding.ignores_only_address_of(client) || source.name() == STDIN {
+        return;
+    }
+    // Whoever checks an application's own file alone has its code at hand.
+    let lacks_own_files = client.layered().is_some_and(|client| client.application.lacks_own_files);
+    if is_application_file(source.file_name()) && !lacks_own_files {
+        return;
+    }
+
+    let path = files.path(source);
+    let Some(directory) = path.parent().filter(|directory| module_of(directory, files).is_none()) else {
+        return;
+    };
+    let is_code =
+        |path: &PathBuf| path.extension().is_some_and(|end| end == "java" || end == "kt" || end == "scala");
+    if !ProjectSearch::around(directory, files).paths.iter().any(is_code) {
+        finding.downgrade(DowngradeReason::AddressOfAbsentCode);
+    }
 }
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.

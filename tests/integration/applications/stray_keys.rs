@@ -115,3 +115,37 @@ fn a_key_that_xml_or_another_module_reads_is_not_reported() {
         }
     }
 }
+
+#[test]
+fn the_only_address_is_left_to_code_that_is_not_in_the_project() {
+    let deployed = "deploy/loans/loans-env.j2";
+    let dotted = "server.port=8080\nspring.kafka.bootstrap.servers=k:9092\n";
+
+    for (path, text, other, severity) in [
+        (deployed, dotted, "notes.txt", "info"),
+        (deployed, dotted, "loans/Loans.java", "warning"),
+        (deployed, dotted, "deploy/loans/build.gradle", "warning"),
+        ("application.properties", dotted, "notes.txt", "warning"),
+        (deployed, &dotted.replace("bootstrap.", "boostrap-"), "notes.txt", "warning"),
+        (deployed, &dotted.replace("bootstrap.servers", "producer.linger.ms"), "notes.txt", "warning"),
+    ] {
+        let project = Project::repository(&[(path, text), (other, "")]);
+        let report = project.json("check --client 3.9.1 --select key-unknown-to-spring");
+        assert_eq!(report["findings"][0]["severity"], severity, "{path} and {other}: {text}");
+    }
+}
+
+#[test]
+fn a_served_address_is_left_to_the_code_only_if_there_is_no_other() {
+    for (base, severity) in
+        [("spring.kafka.bootstrap-servers=test:9092\n", "warning"), ("server.port=8080\n", "info")]
+    {
+        let project = Project::repository(&[
+            ("loans.properties", "spring.kafka.consumer.group-id=loans\n"),
+            ("application.properties", base),
+            ("application-prod.properties", "spring.kafka.bootstrap.servers=live:9092\n"),
+        ]);
+        let report = project.json("check --client 3.9.1 --select key-unknown-to-spring");
+        assert_eq!(report["findings"][0]["severity"], severity, "{base}");
+    }
+}

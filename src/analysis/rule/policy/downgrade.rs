@@ -45,6 +45,11 @@ impl Finding {
                 self.advice = Advice::new(format!("check that {path} sets {key} for this client"));
                 self.corrections.clear();
             }
+            DowngradeReason::AddressOfAbsentCode => {
+                self.fix = None;
+                self.advice = Advice::new("check that the application's code reads this key");
+                self.corrections.clear();
+            }
             DowngradeReason::LoginInFile { path } => {
                 self.advice = Advice::new(format!("check that this client gets its login through {path}"));
             }
@@ -109,6 +114,7 @@ impl DowngradeReason<'_> {
             Self::RemovedSetting | Self::AcceptedBy(_) => (Severity::Info, guessed),
             Self::SetInCode { .. } => (Severity::Info, "source code uses the key"),
             Self::KeyInCode => (Severity::Info, "source code may read the key"),
+            Self::AddressOfAbsentCode => (Severity::Info, "code outside the project may read the key"),
             Self::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
             Self::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
             Self::ProtocolIsFallback => (Severity::Info, "the protocol is a fallback"),

@@ -20,6 +20,8 @@ pub(crate) enum DowngradeReason<'a> {
     SetInCode { key: &'a str, path: &'a str },
     /// Source code names the ignored key, and may read it.
     KeyInCode,
+    /// The ignored key has the client's only address, and the code that must then read it is not in the project.
+    AddressOfAbsentCode,
     /// A file of the project gives the JVM a login.
     LoginInFile { path: &'a str },
     /// The workloads that run the client set the security protocol. This is the manifest of one.

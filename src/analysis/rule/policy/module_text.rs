@@ -7,8 +7,11 @@ use super::{
 use crate::{
     analysis::finding::{Clause, Finding, Outcome, Severity},
     base::{rule_id, version::VersionSet},
-    input::search::lookups::KeyUse,
-    kafka::Role,
+    input::{
+        client::{Client, ClientEntry},
+        search::lookups::KeyUse,
+    },
+    kafka::{Role, key},
 };
 
 /// The strongest use of a key in the code of its module.
@@ -53,6 +56,18 @@ impl Finding {
             self.downgrade(DowngradeReason::KeyInCode);
         }
         true
+    }
+
+    /// Whether the finding is about a Spring property with Kafka's own name for the address, and `client` has no other
+    /// address. Such an application cannot connect unless its code reads the property.
+    pub(crate) fn ignores_only_address_of(&self, client: &Client) -> bool {
+        let name = key::BOOTSTRAP_SERVERS.name();
+        let is_written =
+            |entry: ClientEntry<'_>| entry.setting().is_none_or(|setting| setting.location().is_some());
+
+        self.rule == rule_id::KEY_UNKNOWN_TO_SPRING
+            && matches!(&self.keys[..], [only] if only.ends_with(name))
+            && !client.last(name).is_some_and(is_written)
     }
 
     /// Whether a JAAS file in the module would lower the finding.
