@@ -50,6 +50,7 @@ pub(crate) fn check_each_client(target: &FileTarget<'_>, options: &Options) -> V
             findings.push(finding);
         }
     }
+    policy::drop_if_read_on_other_branch(&mut findings, file.parts());
 
     // Compare the clients of each application.
     for members in group_by_application(target, options) {

@@ -7,5 +7,6 @@ mod guesses;
 mod masked_keys;
 mod single_findings;
 mod stages;
+mod switched_features;
 mod unknown_values;
 mod warning_costs;

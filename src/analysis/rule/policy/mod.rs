@@ -12,6 +12,7 @@
 
 mod action;
 mod anchor;
+mod branches;
 mod consequences;
 mod downgrade;
 mod downgrade_reason;
@@ -24,11 +25,11 @@ mod profiles;
 mod reasons;
 
 use self::action::{Action, Ground};
-pub(super) use self::keys::survives_syntax_error;
 pub(crate) use self::{
     action::retain_findings, downgrade_reason::DowngradeReason, evidence::is_about_delivery,
     ignored_keys::calls_line_ignored, keys::keys_assumed_absent, module_text::KeyInModule,
 };
+pub(super) use self::{branches::drop_if_read_on_other_branch, keys::survives_syntax_error};
 pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 use super::{input::RuleInput, options::Options, steps::effective_corrections};
 use crate::{

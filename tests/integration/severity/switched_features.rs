@@ -1,0 +1,55 @@
+//! A setting is not ignored if a branch of the code switches its feature on.
+
+use crate::project::{Project, failing};
+
+const LOGIN: &str = r#"p.put("sasl.mechanism", "PLAIN"); p.put("sasl.jaas.config",
+    "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"a\" password=\"b\";");"#;
+
+/// Returns the rules that fail a program which creates a producer after `statements`.
+fn failing_rules(statements: &str) -> String {
+    let code = format!(
+        "import java.util.Properties;\nimport org.apache.kafka.clients.producer.KafkaProducer;\n\
+         class Main {{ public static void main(String[] args) {{\nProperties p = new Properties();\n\
+         p.put(\"bootstrap.servers\", args[0]);\n{statements}\nnew KafkaProducer<>(p, new Codec(), new Codec()); }} }}"
+    );
+    let project = Project::repository(&[("pom.xml", "<project/>"), ("src/main/java/Main.java", &code)]);
+    failing(&project, "check --client 3.9.1").join(" ")
+}
+
+#[test]
+fn a_login_is_ignored_only_if_no_branch_uses_it() {
+    let protocol = |name| format!(r#"p.put("security.protocol", "{name}");"#);
+    let [sasl, ssl, plain] = ["SASL_SSL", "SSL", "PLAINTEXT"].map(protocol);
+    let when = r#"if (System.getenv().getOrDefault("SECURE", "no").equals("yes"))"#;
+
+    for (statements, rule) in [
+        (format!("{LOGIN} {when} {sasl}"), None),
+        (format!("{LOGIN} {when} {sasl} else {plain}"), None),
+        (format!("{LOGIN} {when} {ssl} else {plain}"), Some("sasl-settings-unread")),
+        (format!("{LOGIN} {when} {ssl}"), Some("security-protocol-missing")),
+        (format!(r#"{LOGIN} {when} p.put("linger.ms", "9");"#), Some("security-protocol-missing")),
+        (format!("{when} {{ {sasl} {LOGIN} }} else {{ {LOGIN} }}"), Some("security-protocol-missing")),
+        (
+            format!("{LOGIN} new KafkaProducer<>(p, new Codec(), new Codec()); {sasl}"),
+            Some("security-protocol-missing"),
+        ),
+    ] {
+        let found = failing_rules(&statements);
+        assert!(rule.map_or(found.is_empty(), |rule| found.contains(rule)), "{statements}: {found}");
+    }
+}
+
+#[test]
+fn another_profile_is_no_branch() {
+    let members = format!(
+        "@org.springframework.beans.factory.annotation.Value(\"${{app.protocol}}\") String protocol;\n\
+         @Bean ProducerFactory<String, String> factory() {{ Map<String, Object> p = new java.util.HashMap<>();\n\
+         p.put(\"bootstrap.servers\", \"k:9092\"); p.put(\"security.protocol\", protocol); {LOGIN}\n\
+         return new DefaultKafkaProducerFactory<>(p); }}"
+    );
+    let project = crate::guarantees::spring_service("3.5.6", "app.protocol=SASL_SSL\n", &members);
+    project.write("src/main/resources/application-prod.properties", "app.protocol=PLAINTEXT\n");
+
+    let found = failing(&project, "check").join(" ");
+    assert!(found.contains("sasl-settings-unread"), "{found}");
+}
