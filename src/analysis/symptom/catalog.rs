@@ -43,6 +43,8 @@ pub(crate) struct Symptom {
     pub any_start_failure: bool,
     /// Whether any warning about a setting without effect can explain the symptom.
     pub any_ignored_setting: bool,
+    /// Whether a producer sends a batch again after this error, although the broker may have written it.
+    pub resends_batch: bool,
     /// Whether a missing key can cause the symptom. If so, files are checked as with `--complete`.
     pub missing_key: bool,
     /// Error code names from `codes.tsv`. Each also matches by number, exception, and Java or librdkafka

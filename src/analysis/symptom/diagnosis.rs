@@ -8,7 +8,13 @@ use super::{
     pattern::{Pattern, error_names, is_spelling_of, normalize, spaced_names, stem},
     question::{Question, is_prose},
 };
-use crate::analysis::finding::{Finding, Outcome, Severity};
+use crate::{
+    analysis::{
+        finding::{Finding, Outcome, Severity},
+        rule::definition::PolicyFlag,
+    },
+    kafka::Role,
+};
 
 /// A symptom recognised in a query or log.
 pub(crate) struct Diagnosis {
@@ -38,6 +44,15 @@ impl Diagnosis {
 
         let has_matching_outcome = is_ineffective || (stops_client && self.symptom.prevents_start());
         has_matching_outcome && self.symptom.settings.iter().any(is_about)
+    }
+
+    /// Whether a finding does not cause the symptom, but lets the retry that follows it duplicate or reorder records.
+    pub(crate) fn is_worsened_by(&self, finding: &Finding) -> bool {
+        let flags = [PolicyFlag::MainCheck, PolicyFlag::RetriesDuplicate];
+        self.symptom.resends_batch
+            && finding.roles.contains(&Role::Producer)
+            && finding.outcome != Outcome::RefusesToStart
+            && flags.into_iter().any(|flag| flag.applies_to(finding))
     }
 }
 

@@ -122,7 +122,7 @@ impl Inquiry<'_> {
         } else if self.is_empty() {
             write_unlinked_findings(report, style, out)?;
         } else if self.subjects.is_empty() {
-            write_findings(report, self.diagnosis.is_some(), style, out)?;
+            write_findings(report, self.are_causes(&report.findings), style, out)?;
         } else if clients.is_empty() && report.findings.is_empty() {
             writeln!(out, "\nNo producer or consumer was found in these files.")?;
         }
@@ -195,6 +195,17 @@ impl Inquiry<'_> {
         };
         self.settings.iter().any(is_about)
             || (self.is_empty() && finding.severity != Severity::Info)
-            || self.diagnosis.is_some_and(|diagnosis| diagnosis.is_explained_by(finding))
+            || self.diagnosis.is_some_and(|diagnosis| {
+                diagnosis.is_explained_by(finding) || diagnosis.is_worsened_by(finding)
+            })
+    }
+
+    /// Whether the question is about a symptom, and none of the findings only worsens it.
+    fn are_causes(&self, findings: &[Finding]) -> bool {
+        self.diagnosis.is_some_and(|diagnosis| {
+            findings
+                .iter()
+                .all(|finding| diagnosis.is_explained_by(finding) || !diagnosis.is_worsened_by(finding))
+        })
     }
 }

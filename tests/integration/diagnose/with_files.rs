@@ -89,3 +89,31 @@ fn an_expired_transactional_id_gets_the_advice_of_its_framework() {
         assert!(out.contains(wanted) && !out.contains(unwanted), "{out}");
     }
 }
+
+#[test]
+fn a_logged_retry_is_linked_to_missing_idempotence_but_not_as_its_cause() {
+    let retry = "Got error produce response with correlation id 8 on topic-partition a-3, retrying (9 attempts left). Error:";
+
+    for (error, settings, release, rule) in [
+        ("NETWORK_EXCEPTION", "linger.ms=5", "3.0.0", Some("idempotence-default-not-applied")),
+        ("NOT_LEADER_OR_FOLLOWER", "acks=1", "3.9.1", Some("idempotence-silently-off")),
+        (
+            "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+            "enable.idempotence=false",
+            "3.9.1",
+            Some("retries-without-idempotence"),
+        ),
+        ("NETWORK_EXCEPTION", "linger.ms=5", "3.9.1", None),
+        ("TOPIC_AUTHORIZATION_FAILED", "linger.ms=5", "3.0.0", None),
+    ] {
+        let project = Project::with(&[
+            ("producer.properties", &format!("bootstrap.servers=k:9092\n{settings}\n")),
+            ("consumer.properties", CONSUMER),
+        ]);
+        let out = project.run(&["explain", &format!("{retry} {error}"), ".", "--client", release]).out;
+
+        assert_eq!(out.contains("No finding is linked"), rule.is_none(), "{out}");
+        assert!(rule.is_none_or(|rule| out.contains(&format!("[{rule}]"))), "{out}");
+        assert!(!out.contains("possible causes in") && !out.contains("[read-committed"), "{out}");
+    }
+}
