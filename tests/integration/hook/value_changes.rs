@@ -103,7 +103,7 @@ fn a_generated_client_id_is_not_listed() {
     let project = staged(&[CLIENT, ("streams.properties", &before)], &[("streams.properties", &after)]);
     assert_eq!(
         table(&project, ""),
-        ["application.id a → b 2 clients: streams.properties", "group.id a → b streams.properties"]
+        ["application.id a → b 2 clients of streams.properties", "group.id a → b streams.properties"]
     );
 }
 
@@ -144,6 +144,21 @@ fn new_and_removed_clients_are_listed_but_no_tests() {
             "new consumer 3.9.1: no known guarantee b/consumer.properties",
             "removed producer a/producer.properties"
         ]
+    );
+}
+
+#[test]
+fn a_row_counts_its_services_if_they_are_fewer_than_its_clients() {
+    let block = "client = '3.9.1'\n[[properties]]\nfiles = ['common/base.properties', '{service}/{name}.properties']\n";
+    let paths = ["a/producer", "a/consumer", "b/producer", "c/producer", "d/producer"]
+        .map(|name| format!("{name}.properties"));
+    let mut files = vec![("ackward.toml", block), ("common/base.properties", "retry.backoff.ms=200\n")];
+    files.extend(paths.iter().map(|path| (path.as_str(), "bootstrap.servers=k:9092\n")));
+
+    let project = staged(&files, &[("common/base.properties", "retry.backoff.ms=300\n")]);
+    assert_eq!(
+        table(&project, ""),
+        ["retry.backoff.ms 200 → 300 5 clients of 4 services: a, b, c and 1 more"]
     );
 }
 

@@ -231,13 +231,20 @@ fn describe_clients(changes: &[&ClientChange]) -> String {
         .collect::<BTreeSet<_>>()
         .len();
     let others = names.len().saturating_sub(MAX_NAMED);
-    let list = names[..names.len() - others].join(separator) + &and_more(others);
+    // A name may contain "and", so a semicolon also ends the last one.
+    let end = if others > 0 && separator != ", " { ";" } else { "" };
+    let list = names[..names.len() - others].join(separator) + end + &and_more(others);
     if count == names.len() && others == 0 {
         return list;
     }
 
     let role = changes[0].role.filter(|role| changes.iter().all(|change| change.role == Some(*role)));
-    format!("{}: {list}", pluralize(count, role.map_or("client", Role::name)))
+    let clients = pluralize(count, role.map_or("client", Role::name));
+    match names.len() {
+        services if services == count => format!("{clients}: {list}"),
+        _ if others == 0 => format!("{clients} of {list}"),
+        services => format!("{clients} of {services} services: {list}"),
+    }
 }
 
 fn name_some(names: &[&str]) -> String {
