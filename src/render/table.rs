@@ -15,26 +15,63 @@ pub fn table<const N: usize>(
     heading: [&str; N],
     rows: impl IntoIterator<Item = [String; N]>,
 ) -> String {
+    render(style, heading, rows, Overflow::Wrap)
+}
+
+/// Renders a table like [`table`], but wraps no cell. One that is too long for its column gets the whole width below its
+/// row, after its heading.
+pub(super) fn unwrapped_table<const N: usize>(
+    style: TextStyle,
+    heading: [&str; N],
+    rows: impl IntoIterator<Item = [String; N]>,
+) -> String {
+    render(style, heading, rows, Overflow::MoveBelow)
+}
+
+/// The place for a cell of several words that is too long for its column.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Overflow {
+    Wrap,
+    MoveBelow,
+}
+
+impl Overflow {
+    /// Returns the width that a long value leaves to each further column.
+    const fn reserved_width(self) -> usize {
+        match self {
+            Self::Wrap => MIN_WIDTH,
+            Self::MoveBelow => "default since 3.0.0".len(),
+        }
+    }
+}
+
+fn render<const N: usize>(
+    style: TextStyle,
+    heading: [&str; N],
+    rows: impl IntoIterator<Item = [String; N]>,
+    long_cells: Overflow,
+) -> String {
+    let may_wrap = |line: &str| long_cells == Overflow::Wrap && line.contains(' ');
     let rows: Vec<[String; N]> = rows
         .into_iter()
         .map(|row| row.map(|text| text.split('\n').map(escaped).collect::<Vec<_>>().join("\n")))
         .collect();
 
-    // Outside the first column, only single-word lines must stay unbroken.
+    // Outside the first column, only the lines that cannot wrap must stay unbroken.
     let longest = |rows: &[[String; N]], column: usize, max_width: usize| {
         let lines = rows.iter().flat_map(|row| row[column].split('\n'));
-        let widths = lines.filter(|line| column == 0 || !line.contains(' ')).map(display_width);
+        let widths = lines.filter(|line| column == 0 || !may_wrap(line)).map(display_width);
         let widest = widths.filter(|width| *width <= max_width).max().unwrap_or_default();
         widest.max(display_width(heading[column]))
     };
 
     // Do not wrap the first column, provided that it leaves room for the others.
     let name_width = longest(&rows, 0, style.width * 11 / 20);
-    let reserved = name_width + N * PADDING + N.saturating_sub(2) * MIN_WIDTH;
+    let reserved = name_width + N * PADDING + N.saturating_sub(2) * long_cells.reserved_width();
     let cell_limit = style.width.saturating_sub(reserved).max(MIN_WIDTH);
     let middle_width: usize = (1..N - 1).map(|column| longest(&rows, column, cell_limit)).sum();
-    let last_limit =
-        style.width.saturating_sub(name_width + middle_width + N * PADDING).clamp(MIN_WIDTH, cell_limit);
+    let room = style.width.saturating_sub(name_width + middle_width + N * PADDING).max(MIN_WIDTH);
+    let last_limit = if long_cells == Overflow::Wrap { room.min(cell_limit) } else { room };
     let max_width = |column: usize| {
         if column == 0 {
             name_width
@@ -52,7 +89,8 @@ pub fn table<const N: usize>(
         .map(|row| {
             std::array::from_fn(|column| {
                 let word_limit = if column == 0 { cell_limit } else { max_width(column) };
-                replace_long_words(row[column].clone(), word_limit, &mut long_words)
+                let text = row[column].clone();
+                if may_wrap(&text) { replace_long_words(text, word_limit, &mut long_words) } else { text }
             })
         })
         .collect();
@@ -72,11 +110,15 @@ pub fn table<const N: usize>(
         let cells: [String; N] = std::array::from_fn(|column| {
             let text = &row[column];
             let fits =
-                text.split('\n').all(|line| line.contains(' ') || display_width(line) <= max_width(column));
+                text.split('\n').all(|line| may_wrap(line) || display_width(line) <= max_width(column));
             if fits {
                 return text.clone();
             }
-            moved_cells.push((column == 0, text.clone()));
+            let is_labelled = column > 0 && long_cells == Overflow::MoveBelow;
+            moved_cells.push((
+                column == 0,
+                if is_labelled { label_cell(heading[column], text, style) } else { text.clone() },
+            ));
             OVERFLOW_MARKER.to_string()
         });
         table.add_row(cells);
@@ -100,6 +142,19 @@ pub fn table<const N: usize>(
     let lines = table.lines().map(|line| restore_long_words(line, &long_words));
     insert_overflow_lines(lines, overflow)
 }
+
+/// Returns a cell after its heading, for the lines below its row.
+fn label_cell(heading: &str, text: &str, style: TextStyle) -> String {
+    let options = textwrap::Options::new(style.width.saturating_sub(BELOW_INDENT.len()))
+        .subsequent_indent("  ")
+        .word_separator(textwrap::WordSeparator::AsciiSpace)
+        .word_splitter(textwrap::WordSplitter::NoHyphenation)
+        .break_words(false);
+    textwrap::fill(&format!("{heading}: {}", text.replace('\n', " ")), options)
+}
+
+/// The indent of a cell that is moved below its row.
+const BELOW_INDENT: &str = "     ";
 
 /// The number of spaces around a cell.
 const PADDING: usize = 2;
@@ -166,7 +221,7 @@ fn insert_overflow_lines(lines: impl Iterator<Item = String>, overflow: Vec<Vec<
         }
         if line.contains(OVERFLOW_MARKER) {
             for (is_name, long) in overflow.next().into_iter().flatten() {
-                let (lines, indent) = if is_name { (&mut text, " ") } else { (&mut below, "     ") };
+                let (lines, indent) = if is_name { (&mut text, " ") } else { (&mut below, BELOW_INDENT) };
                 lines.extend(long.split('\n').map(|line| format!("{indent}{line}")));
             }
         }

@@ -14,7 +14,7 @@ use crate::{
     kafka::DeliveryGuarantee,
     kafka::{DeliveryUse, KeyId, Role, key},
     model::effective::{Effective, Setting, StartupVerdict, ValueOrigin},
-    render::{TextStyle, escaped, table},
+    render::{TextStyle, escaped, table::unwrapped_table},
 };
 
 /// Writes a block for each client and release range. Unless `shows_defaults` is set or the report selects keys, settings
@@ -89,7 +89,7 @@ fn write_client<'a>(
         write_guarantees(lines, style, out)?;
         if !shown.is_empty() {
             let rows = shown.iter().map(|setting| setting_row(client, run, setting, is_condensed));
-            writeln!(out, "{}", table(style, ["key", "value", "from"], rows))?;
+            writeln!(out, "{}", unwrapped_table(style, ["key", "value", "from"], rows))?;
         }
         write_omitted_count(&rest, out)?;
     }

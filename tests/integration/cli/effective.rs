@@ -35,14 +35,11 @@ producer.properties: a producer on kafka-clients 3.0.0. It starts (if broker-1
  key                                    value              from
  acks                                   1                  line 3
  bootstrap.servers                      [broker-1:9092]    line 1
- client.id                              producer-N         generated because it
-                                                           is not set
- enable.idempotence                     false              disabled by acks=1
-                                                           and a bug in 3.0.0
-                                                           and 3.1.0
-                                                           (KAFKA-13598); the
-                                                           start-up log says
-                                                           true
+ client.id                              producer-N
+     from: generated because it is not set
+ enable.idempotence                     false
+     from: disabled by acks=1 and a bug in 3.0.0 and 3.1.0 (KAFKA-13598); the
+       start-up log says true
  key.serializer                         …StringSerializer  line 2
  linger.ms                              20                 line 4
  max.in.flight.requests.per.connection  5                  default
@@ -619,19 +616,19 @@ src/application.properties: a producer on kafka-clients 3.9.1. Whether it starts
 
  key                                    value              from
  acks                                   1                  line 1
- bootstrap.servers                      [localhost:9092]   Spring Boot's
-                                                           default
- client.id                              producer-N         generated because it
-                                                           is not set
+ bootstrap.servers                      [localhost:9092]
+     from: Spring Boot's default
+ client.id                              producer-N
+     from: generated because it is not set
  enable.idempotence                     false              disabled by acks=1
- key.serializer                         …StringSerializer  Spring Boot's
-                                                           default
+ key.serializer                         …StringSerializer
+     from: Spring Boot's default
  max.in.flight.requests.per.connection  5                  default
- retries                                ?                  line 2: set at run
-                                                           time: ${A}
+ retries                                ?
+     from: line 2: set at run time: ${A}
  transactional.id                       null               default
- value.serializer                       …StringSerializer  Spring Boot's
-                                                           default
+ value.serializer                       …StringSerializer
+     from: Spring Boot's default
  (86 more at their defaults: --all)
 
 src/application-prod.properties (profile prod): a producer on kafka-clients
@@ -645,8 +642,9 @@ src/application-prod.properties (profile prod): a producer on kafka-clients
  key                 value  from
  acks                all    line 1; overrides 1 (application.properties:1)
  enable.idempotence  ?      a value that is not known may disable it
- retries             ?      line 2: set at run time: ${B}; overrides an unknown
-                            value (application.properties:2)
+ retries             ?
+     from: line 2: set at run time: ${B}; overrides an unknown value
+       (application.properties:2)
 
 src/application.properties: a consumer on kafka-clients 3.9.1. It starts.
 
@@ -657,8 +655,8 @@ src/application.properties: a consumer on kafka-clients 3.9.1. It starts.
  auto.offset.reset   latest               default
  bootstrap.servers   [localhost:9092]     Spring Boot's default
  client.id           consumer-g-N         generated because it is not set
- enable.auto.commit  false                the listener container commits
-                                          offsets
+ enable.auto.commit  false
+     from: the listener container commits offsets
  group.id            g                    line 3
  isolation.level     read_uncommitted     Spring Boot's default
  key.deserializer    …StringDeserializer  Spring Boot's default
@@ -786,4 +784,22 @@ fn an_invalid_pipeline_is_reported_although_its_files_have_no_settings() {
     let run = run_effective(&project, &[]);
     run.assert_status(2);
     assert!(run.err.contains("ackward.toml:1"), "{}", run.err);
+}
+
+#[test]
+fn an_origin_that_is_too_long_for_its_column_moves_below_its_row() {
+    let project = Project::with(&[(
+        "application.properties",
+        "spring.kafka.bootstrap-servers=kafka-1.production.example.test:9092\n",
+    )]);
+    let origin = "line 1; overrides localhost:9092 (framework default)\n";
+
+    for columns in ["80", "200"] {
+        let mut command = project.command(&["effective", "--client", "3.9.1"]);
+        let out = crate::project::Run::of(command.env("COLUMNS", columns), b"").out;
+        assert!(
+            out.contains(&format!("\n     from: {origin}")) && out.contains("  default since 3.0.0\n"),
+            "{out}"
+        );
+    }
 }
