@@ -4,6 +4,8 @@ mod changes;
 mod checkstyle;
 #[cfg(feature = "system")]
 mod client_counts;
+#[cfg(feature = "system")]
+mod client_findings;
 mod concise;
 mod diff;
 pub(crate) mod display;

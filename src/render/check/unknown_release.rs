@@ -36,6 +36,9 @@ fn merge(group: &[&Finding], report: &Report) -> Option<Finding> {
     if group.len() > 1 {
         // The first finding's profile or environments are not those of the others.
         shown.message.retain_qualifiers(|qualifier| matches!(qualifier, Qualifier::Remark(_)));
+        // The summary must know that the question is also theirs.
+        let clients = group.iter().flat_map(|finding| finding.client_ids());
+        shown.also_in = clients.filter(|id| *id != shown.client).collect();
     }
     let count = count_producers(group.iter().copied(), report);
     if count > 1 {

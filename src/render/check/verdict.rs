@@ -4,6 +4,7 @@ use std::{borrow::Cow, collections::HashSet, path::Path};
 
 use super::{
     client_counts::describe_roles,
+    client_findings::ClientFindings,
     exceptions::count_suppressed,
     readers_at_risk::RiskStatement,
     summary::{count_existing, format_counts, release_clause, summarize_gaps},
@@ -25,7 +26,7 @@ use crate::{
     },
     engine::{boundary::ReadersAtRisk, load::assumed::AssumedOrder, request::applied::ReleaseProblem},
     input::client::EvidenceLevel,
-    kafka::Role,
+    kafka::{DeliveryGuarantee, Role},
     model::{classify::Kind, effective::Era},
     render::{TextStyle, escaped, guarantees::distinct_clients, join_and, pluralize},
 };
@@ -101,7 +102,7 @@ impl RunVerdict<'_> {
         let steps = repairs.into_iter().chain(role).map(wrap).chain(self.sizing_hint());
 
         let mut lines = vec![if self.displayed.is_empty() { result } else { wrap(result) }];
-        lines.extend(self.describe_duplicates().map(|text| style.fill(text, "  ", "  ")));
+        lines.extend(self.describe_duplicates().map(|text| style.fill(&text, "  ", "  ")));
         lines.extend(self.describe_met_as_written().into_iter().chain(self.describe_unapplied()).map(wrap));
         if !omissions.is_empty() {
             lines.push(wrap(omissions.join(" ")));
@@ -129,7 +130,11 @@ impl RunVerdict<'_> {
         let mut counts: Vec<_> =
             summarize_gaps(self.report).map(|(files, state, _)| (files, "file", state)).collect();
         let without_role = if names_role { 0 } else { files_without_role(self.report).count() };
-        counts.push((without_role, "file", "checked without a role"));
+        counts.push((
+            without_role,
+            "file",
+            "checked only for connection settings (unknown role: producer or consumer)",
+        ));
         counts.push((self.report.findings.len() - self.displayed.len(), "info", "hidden"));
         let has_details = !self.is_verbose && counts.iter().any(|(count, ..)| *count > 0);
         counts.push((count_existing(self.report), "existing finding", "not shown"));
@@ -143,10 +148,35 @@ impl RunVerdict<'_> {
         (!clauses.is_empty()).then(|| format!("{}.{hint}", join_and(&clauses)))
     }
 
-    fn describe_duplicates(&self) -> Option<&'static str> {
-        (self.displayed.is_empty()
-            && self.report.findings.iter().any(|hidden| PolicyFlag::RetriesDuplicate.applies_to(hidden)))
-        .then_some("Retries can write duplicates; --require idempotent forbids that.")
+    /// Names the producers that only a hidden info calls not idempotent, unless that is already required of them.
+    fn describe_duplicates(&self) -> Option<String> {
+        if !self.displayed.is_empty() {
+            return None;
+        }
+        let hidden = ClientFindings::new(self.report.findings.iter(), self.report);
+        let accepted =
+            ClientFindings::new(self.report.suppressed.iter().map(|one| &one.finding), self.report);
+        let requires_idempotence = |finding: &Finding| {
+            let shortfall = finding.shortfall.as_ref();
+            shortfall
+                .is_some_and(|shortfall| shortfall.demands().contains(&DeliveryGuarantee::Idempotent.name()))
+        };
+
+        let rows = self.clients.iter().filter(|row| {
+            !row.is_redundant
+                && row.may_need(DeliveryGuarantee::Idempotent)
+                && row.has_guarantee_as_written(DeliveryGuarantee::Idempotent) != Some(true)
+                && hidden.any_of(row, |finding| PolicyFlag::RetriesDuplicate.applies_to(finding))
+                && !accepted.any_of(row, requires_idempotence)
+        });
+        let producers = distinct_clients(rows);
+        let (first, others) = producers.split_first()?;
+        let title = first.title_with_environments().map_or_default(|title| format!(" ({title})"));
+        Some(format!(
+            "Retries can write duplicates from the producer in {}{}; --require idempotent forbids that.",
+            escaped(&format!("{}{title}", first.path)),
+            and_more(others.len())
+        ))
     }
 
     fn describe_met_as_written(&self) -> Option<String> {
@@ -176,7 +206,9 @@ impl RunVerdict<'_> {
 
         let is_unproved =
             self.displayed.iter().any(|finding| finding.rule == rule_id::REQUIREMENT_NOT_PROVED);
-        let mut checked = describe_roles(&distinct_clients(rows.iter().map(Cow::as_ref)), is_unproved);
+        let displayed = ClientFindings::new(self.displayed.iter().copied(), self.report);
+        let mut checked =
+            describe_roles(&distinct_clients(rows.iter().map(Cow::as_ref)), &displayed, is_unproved);
         if !first.releases.is_empty()
             && rows.iter().all(|row| !row.is_release_assumed && row.releases == first.releases)
         {

@@ -32,8 +32,7 @@ warning[idempotence-silently-off]: acks=1 silently disables idempotence
   help: set acks=all, or set enable.idempotence=false if this is intended
         ackward explain idempotence-silently-off
 
-Found 1 warning in 1 file. Checked 1 producer (with acks=1) on kafka-clients
-  3.9.1.
+Found 1 warning in 1 file. Checked 1 producer on kafka-clients 3.9.1.
 1 finding can be fixed with --fix --unsafe-fixes.
 
 "#]],

@@ -34,7 +34,12 @@ fn findings(project: &Project, args: &str) -> Vec<String> {
 fn a_release_range_warns_like_a_release_list() {
     let project = project_with_clients(&[("producer", "acks=all")]);
     for client in ["3.0.0..3.0.2", "3.0.0,3.9.1"] {
-        assert_prints(&project, &format!("--client {client}"), 1, &["(not idempotent on 3.0.0)"]);
+        assert_prints(
+            &project,
+            &format!("--client {client}"),
+            1,
+            &["retries can write duplicates (on 3.0.0)"],
+        );
     }
     assert_prints(&project, "--client all", 1, &["warning[idempotence-default-not-applied]"]);
 }
@@ -174,13 +179,21 @@ fn a_consumer_file_that_sets_acks_is_not_a_producer() {
 fn every_command_says_that_a_producer_fails_to_start() {
     let project = project_with_clients(&[("producer", "acks=1\nmax.in.flight.requests.per.connection=6")]);
     assert_eq!(findings(&project, "--client 4.4.0"), ["idempotence-above-five-in-flight:3"]);
-    assert_prints(&project, "--client 4.4.0", 1, &["1 producer (fails to start)"]);
+    assert_prints(&project, "--client 4.4.0", 1, &["the producer fails to start", "Checked 1 producer on"]);
     assert_prints(
         &project,
         "--client 3.9.2,4.4.0",
         1,
-        &["idempotence, as does", "(fails to start on 4.4.0)"],
+        &["idempotence, as does", "the producer fails to start"],
     );
+    for (flags, state) in [
+        ("--client 4.4.0", "1 producer (fails to start)"),
+        ("--client 3.9.2,4.4.0", "(fails to start on 4.4.0)"),
+        ("", "(fails to start on the assumed release)"),
+    ] {
+        let out = project.run_line(&format!("{flags} --ignore idempotence-above-five-in-flight")).out;
+        assert!(crate::project::unwrapped(&out).contains(state), "{out}");
+    }
     assert!(project.run_line("guarantees --client 4.4.0 --format csv").out.contains(",not-in-scope,,yes,"));
     for format in ["text", "markdown", "html"] {
         assert_prints(
@@ -202,7 +215,7 @@ fn an_unrelated_failure_does_not_hide_a_weaker_guarantee() {
 fn without_a_release_a_finding_says_what_happens_on_each() {
     let project = project_with_clients(&[("producer", "max.in.flight.requests.per.connection=6")]);
     let both = "connection=6 prevents start-up on 4.4.0; on 3.9.2, it disables idempotence";
-    assert_prints(&project, "--fail-on error", 0, &[both, "fails to start on the assumed release"]);
+    assert_prints(&project, "--fail-on error", 0, &[both]);
     let project = project_with_clients(&[("producer", "transactional.id=t\nacks=1")]);
     assert_prints(&project, "--fail-on error", 1, &["error[transactional-without-idempotence]"]);
 }
@@ -228,5 +241,5 @@ fn a_row_that_fails_to_start_names_the_line_that_stops_it() {
 fn a_failure_on_the_assumed_release_does_not_hide_a_main_check() {
     let project = project_with_clients(&[("producer", "acks=1\nmax.in.flight.requests.per.connection=6")]);
     let cause = "warning[idempotence-above-five-in-flight]";
-    assert_prints(&project, "--fail-on error", 0, &[cause, "fails to start on the assumed release"]);
+    assert_prints(&project, "--fail-on error", 0, &[cause, "warning[idempotence-silently-off]"]);
 }

@@ -71,7 +71,9 @@ fn a_producer_is_reported_as_idempotent_only_if_that_is_certain() {
         ("unpinned", "1 producer (idempotent).\nAssumed kafka-python"),
         (".", "5 producers (1 not idempotent and not acks-all, 2 with unknown idempotence, 2 idempotent)"),
     ] {
-        let text = unwrapped_output(&project, arguments);
+        // The brackets leave out what a finding says.
+        let flags = "--ignore client-release-unknown,idempotence-default-not-applied";
+        let text = unwrapped_output(&project, &format!("{arguments} {flags}"));
         assert!(text.contains(expected), "{arguments}: {text}");
     }
     assert!(project.run(&["unpinned", "-v"]).line().contains("is not pinned"));
@@ -189,6 +191,11 @@ fn the_summary_has_one_next_step_and_standard_error_repeats_nothing() {
         // From the third file on, a finding asks for the release instead.
         assert_eq!((summary.matches("--client").count(), &*run.err), (usize::from(index < 2), ""));
         assert_eq!(summary.contains("role"), index > 0, "{summary}");
+        assert_eq!(
+            summary.contains("1 file was checked only for connection settings"),
+            index > 1,
+            "{summary}"
+        );
         let verbose = project.run_line(&format!("{flags} -v")).out;
         for (.., earlier) in &steps[..index] {
             assert!(!summary.contains(earlier) && verbose.contains(earlier), "{earlier}: {summary}");
@@ -209,8 +216,8 @@ fn the_result_claims_only_what_holds_for_all_its_clients() {
     for (arguments, expected) in [
         ("known", "2 producers (idempotent) on kafka-clients 3.9.1.\n"),
         ("known old", "3 producers (idempotent).\n"),
-        ("known guessed", "3 producers (1 with unknown idempotence, 2 idempotent).\n"),
-        ("guessed --require idempotent", "Checked 1 producer (with unknown idempotence).\n"),
+        ("known guessed", "3 producers (2 idempotent).\n"),
+        ("guessed --require idempotent", "Checked 1 producer.\n"),
     ] {
         let text = unwrapped_output(&project, arguments);
         assert!(text.contains(expected), "{arguments}: {text}");
@@ -236,4 +243,47 @@ fn an_address_in_a_template_of_source_code_is_called_a_client_in_code() {
     let settings = "KAFKA = {\n    'bootstrap.servers': '{{ kafka_servers }}',\n}\n";
     let run = Project::repository(&[("settings.py.j2", settings)]).run_line("check --format json");
     assert!(run.out.contains("Kafka client in code that ackward cannot analyse"), "{}", run.out);
+}
+
+#[test]
+fn the_sentence_about_duplicates_names_a_producer_that_is_not_required_to_be_idempotent() {
+    let opted_out = "bootstrap.servers=k:9092\nenable.idempotence=false\n";
+    let project = Project::repository(&[
+        ("ackward.toml", "client = '3.9.1'\n"),
+        ("a/producer.properties", PRODUCER),
+        ("b/producer.properties", opted_out),
+        ("c/producer.properties", opted_out),
+        ("src/test/resources/producer.properties", opted_out),
+    ]);
+    let text = unwrapped(&project.run_line("check").out);
+    assert!(text.contains("duplicates from the producer in b/producer.properties and 1 more;"), "{text}");
+
+    let accepted = opted_out.replace("enable", "# ackward: ignore[requirement-not-met] only metrics\nenable");
+    project.write("b/producer.properties", &accepted);
+    project.write("c/producer.properties", &accepted);
+    let text = project.run_line("check --require idempotent").out;
+    assert!(text.starts_with("No findings") && !text.contains("duplicates"), "{text}");
+}
+
+#[test]
+fn the_brackets_have_only_what_no_finding_says() {
+    let address = "bootstrap.servers=k:9092\n";
+    let project = Project::repository(&[
+        ("weak/producer.properties", &format!("{address}acks=1\n")),
+        ("broken/producer.properties", &format!("{address}linger.ms=soon\n")),
+        ("guessed/producer.properties", PRODUCER),
+        ("transactional/producer.properties", &format!("{address}transactional.id=a\n")),
+        ("misspelt/producer.properties", &format!("{address}enable.idempotence=false\nlingr.ms=5\n")),
+        ("committed/consumer.properties", &format!("{address}group.id=a\nisolation.level=read_committed\n")),
+        ("plain/consumer.properties", &format!("{address}group.id=b\nenable.auto.commit=true\n")),
+    ]);
+
+    for (arguments, expected) in [
+        ("weak broken guessed transactional", "Checked 4 producers (1 transactional)."),
+        ("weak misspelt", "Checked 2 producers (1 not idempotent)."),
+        ("committed plain", "Checked 2 consumers (1 auto-commit)."),
+    ] {
+        let text = unwrapped_output(&project, arguments);
+        assert!(text.contains(expected), "{arguments}: {text}");
+    }
 }

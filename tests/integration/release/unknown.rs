@@ -140,7 +140,7 @@ fn text_and_markdown_ask_once_and_call_no_producer_idempotent() {
     }
 
     let out = unwrapped(&project.run_line("check").out);
-    assert!(out.contains("Checked 3 producers (with unknown idempotence)"), "{out}");
+    assert!(out.contains("Checked 3 producers."), "{out}");
     assert_eq!(out.matches("--client").count(), 1, "{out}");
     assert_eq!(project.json("guarantees")["clients"][0]["guarantees"]["idempotent"], true);
     assert!(project.run_line("guarantees").out.contains("3 producers, 0 idempotent"));
