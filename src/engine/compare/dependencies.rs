@@ -79,7 +79,7 @@ impl Dependencies {
         let mut searches = HashMap::default();
         for (path, access) in accesses {
             let Some(real) = files.path_in_repository(path) else { continue };
-            let used = match access {
+            let this_use = match access {
                 Access::LookedFor => Use::LookedFor,
                 // A probe may depend on the name, which differs behind a link.
                 Access::Watched(usage)
@@ -91,7 +91,7 @@ impl Dependencies {
                 }
                 Access::Watched(_) | Access::Read => Use::Consulted,
             };
-            uses.entry(key_of(&real)).and_modify(|earlier| *earlier = Use::Consulted).or_insert(used);
+            uses.entry(key_of(&real)).and_modify(|earlier| *earlier = Use::Consulted).or_insert(this_use);
         }
 
         let queries = sorted_unique(searches.keys().flatten().copied().collect::<HashSet<_>>());

@@ -19,14 +19,14 @@ fn failing_rules(statements: &str) -> String {
 #[test]
 fn a_login_is_ignored_only_if_no_branch_uses_it() {
     let protocol = |name| format!(r#"p.put("security.protocol", "{name}");"#);
-    let [sasl, ssl, plain] = ["SASL_SSL", "SSL", "PLAINTEXT"].map(protocol);
+    let [sasl, tls, plain] = ["SASL_SSL", "SSL", "PLAINTEXT"].map(protocol);
     let when = r#"if (System.getenv().getOrDefault("SECURE", "no").equals("yes"))"#;
 
     for (statements, rule) in [
         (format!("{LOGIN} {when} {sasl}"), None),
         (format!("{LOGIN} {when} {sasl} else {plain}"), None),
-        (format!("{LOGIN} {when} {ssl} else {plain}"), Some("sasl-settings-unread")),
-        (format!("{LOGIN} {when} {ssl}"), Some("security-protocol-missing")),
+        (format!("{LOGIN} {when} {tls} else {plain}"), Some("sasl-settings-unread")),
+        (format!("{LOGIN} {when} {tls}"), Some("security-protocol-missing")),
         (format!(r#"{LOGIN} {when} p.put("linger.ms", "9");"#), Some("security-protocol-missing")),
         (format!("{when} {{ {sasl} {LOGIN} }} else {{ {LOGIN} }}"), Some("security-protocol-missing")),
         (

@@ -31,8 +31,10 @@ impl<T: PartialEq> Probe<T> {
 /// A probe that finds the keys of a file for an index. Only the keys that the run looks up count as its answer.
 pub(crate) struct KeyProbe {
     pub(crate) name: &'static str,
-    pub(crate) for_each_key: fn(&Source, &mut dyn FnMut(&[u8])),
+    pub(crate) for_each_key: fn(&Source, AddKey<'_>),
 }
+
+type AddKey<'a> = &'a mut dyn FnMut(&[u8]);
 
 pub(crate) trait AnyProbe: Sync {
     fn id(&self) -> u64;

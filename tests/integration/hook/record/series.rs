@@ -265,14 +265,14 @@ impl<'a> History<'a> {
             }
             Edit::Subclass => replace(&part, "Part {", "Part extends Sender {"),
             Edit::OtherPackage => {
-                replace(&part, &format!("package m{module}"), &format!("package m{library}"))
+                replace(&part, &format!("package m{module}"), &format!("package m{library}"));
             }
             Edit::SystemProperty => add_member(&format!(
                 "static {{ System.setProperty(\"spring.kafka.producer.acks\", \"{acks}\"); }}"
             )),
             Edit::Export => append(&format!("m{module}/run.sh"), &format!("export LEVEL={acks}")),
             Edit::ApplicationKey => {
-                append(&format!("m{module}/labels.yml"), &format!("spring.kafka.producer.acks: {acks}"))
+                append(&format!("m{module}/labels.yml"), &format!("spring.kafka.producer.acks: {acks}"));
             }
             Edit::Client => set_acks(&client, "\"", "\""),
             Edit::Constant => {
@@ -285,7 +285,7 @@ impl<'a> History<'a> {
             }
             Edit::Resource => set_acks(&resource(library), "acks=", "\n"),
             Edit::NewClass => {
-                self.write(&class(library, "Added"), &constant(&format!("m{library}"), "Added", acks))
+                self.write(&class(library, "Added"), &constant(&format!("m{library}"), "Added", acks));
             }
             Edit::MoveConstant => {
                 if let Some(text) = read(&levels) {
