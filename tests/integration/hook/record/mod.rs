@@ -109,7 +109,12 @@ fn an_edit_that_no_client_depends_on_needs_no_pass_with_a_record_and_one_without
 
 #[test]
 fn a_change_that_a_search_or_a_listing_may_notice_needs_both_passes() {
-    let project = recorded_shop(&[("chart/Chart.yaml", "name: shop\n"), ("chart/templates/a.txt", "a\n")]);
+    let project = recorded_shop(&[
+        ("chart/Chart.yaml", "name: shop\n"),
+        ("chart/templates/a.txt", "a\n"),
+        (".gitattributes", ""),
+        ("empty/ackward.toml", ""),
+    ]);
     let changes = [
         (LEVELS, constant("common", "Levels", "all") + "// consulted\n"),
         (PRICES, prices("", "// Kafka")),
@@ -124,6 +129,7 @@ fn a_change_that_a_search_or_a_listing_may_notice_needs_both_passes() {
         ("manual/start.md", "# A new directory\n".into()),
         ("chart/templates/notes.md", "A template\n".into()),
         (".gitattributes", "*.png binary\n".into()),
+        ("empty/ackward.toml", "fail-on = 'never'\n".into()),
     ];
     let record = fs::read(record_of(&project)).unwrap();
     for (path, text) in changes {
@@ -395,6 +401,18 @@ fn a_submodule_that_gets_checked_out_is_read() {
 }
 
 #[test]
+fn a_file_that_a_sparse_checkout_gains_or_loses_needs_a_pass() {
+    let project = recorded_shop(&[]);
+    project.git(&["update-index", "--skip-worktree", LEVELS]);
+    assert_eq!(passes(&project), 0);
+
+    fs::remove_file(project.path().join(LEVELS)).unwrap();
+    assert_eq!([passes(&project), passes(&project)], [1, 0]);
+    project.write(LEVELS, constant("common", "Levels", "all"));
+    assert_eq!(passes(&project), 1);
+}
+
+#[test]
 fn a_pass_that_also_read_the_layout_of_its_base_leaves_no_record() {
     let project = shop(&[("producer.properties", "bootstrap.servers=k:1\nacks=all\n")]);
     stage(&project, &[("producer.properties", "bootstrap.servers=k:2\nacks=all\n")]);
@@ -471,4 +489,19 @@ fn a_document_behind_a_link_is_configuration() {
         project.run_line(HOOK).assert_status(1);
         project.git(&["reset", "-q", "--hard"]);
     }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_file_that_became_a_link_needs_a_pass() {
+    let project = recorded_shop(&[("notes.md", "bug=red\n")]);
+    let path = project.path().join("labels.config");
+    fs::remove_file(&path).unwrap();
+    std::os::unix::fs::symlink("notes.md", path).unwrap();
+    project.commit();
+    assert_eq!([passes(&project), passes(&project)], [1, 0]);
+
+    // Under the name of its link, this text is a client.
+    stage(&project, &[("notes.md", "compression.type=lz4\nbatch.size=9\n")]);
+    assert_eq!(passes(&project), 2);
 }
