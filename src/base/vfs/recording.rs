@@ -93,7 +93,7 @@ impl Recording {
         self.lookups.as_ref().map_or_default(|lookups| lookups.keys())
     }
 
-    /// Returns the files without the recording, to compare them with another revision.
+    /// Returns the files without the recording.
     pub(crate) fn unrecorded(&self) -> &dyn FileSystem {
         &*self.inner
     }

@@ -145,7 +145,7 @@ impl<'a> History<'a> {
         let accesses = recording.accesses();
         let replaced = accesses.iter().filter(|(path, _)| old.replaces(path));
         let dependencies = Dependencies::new(replaced, recording.looked_up_keys(), old);
-        dependencies.may_differ(revision, recording.unrecorded(), &self.scope.here)
+        dependencies.may_differ(revision, self.request.files_to_compare(), &self.scope.here)
     }
 
     fn check_revision(&self, commit: &str, revision: Revision, run: &Run) -> Result<BasePass, Error> {

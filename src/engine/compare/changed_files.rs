@@ -8,7 +8,7 @@ use std::{
 use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
     base::{source::Source, stage::Stage},
-    engine::request::{file_request::FileRequest, files::Input, lookup::Lookup},
+    engine::request::{file_request::FileRequest, files::Input},
     input::{
         assembly::ProjectInfo as _,
         layout::{is_module_file, is_source_code, split_words},
@@ -51,7 +51,8 @@ pub(super) fn changed_files_where(
     is_wanted: fn(&str) -> bool,
 ) -> Vec<ChangedFile> {
     let changed: HashSet<&Path> = base.changed.iter().map(AsRef::as_ref).collect();
-    let read = |input: &Input, lookup: &Lookup| {
+    let read = |input: &Input, request: &FileRequest| {
+        let lookup = &request.lookup;
         let path = input.path(&lookup.here);
         let counts = path.ancestors().any(|above| changed.contains(above))
             && is_wanted(&base.root.relative_path(&input.shown))
@@ -59,10 +60,10 @@ pub(super) fn changed_files_where(
         if !counts {
             return None;
         }
-        Some(Source::new(&input.shown, lookup.file_system.read(&path).ok()?))
+        Some(Source::new(&input.shown, request.files_to_compare().read(&path).ok()?))
     };
 
-    let before = base.request.inputs.iter().filter_map(|input| read(input, &base.request.lookup));
+    let before = base.request.inputs.iter().filter_map(|input| read(input, &base.request));
     let by_current_path = before.flat_map(|source| {
         old.current_paths(source.name()).into_iter().map(move |path| (path, source.clone()))
     });
@@ -86,7 +87,7 @@ pub(super) fn changed_files_where(
     // Each current file takes its old text. The texts that remain are those of deleted files.
     let mut files = Vec::new();
     for input in &request.inputs {
-        let Some(now) = read(input, &request.lookup) else { continue };
+        let Some(now) = read(input, request) else { continue };
         let path = old.path(&input.shown);
         let old_text = before.remove(&path);
         // Only a new file needs this answer, which costs a listing of each directory above it.

@@ -25,7 +25,7 @@ pub(crate) fn include_base_layout(
 
     // The current settings of the project decide for both, so an added block takes its files out of both layouts.
     let lookup = &request.lookup;
-    let now = request.recording.as_ref().map_or(&*lookup.file_system, |recording| recording.unrecorded());
+    let now = request.files_to_compare();
     let has_other_layout = base.changed.iter().any(|path| {
         (is_properties(file_name(path)) && base.files.read(path).ok() != now.read(path).ok())
             || (now.is_directory(path) != base.files.is_directory(path))

@@ -193,6 +193,16 @@ impl FileRequest {
         Ok(inputs)
     }
 
+    /// Returns the current files, to compare them with those of another revision. The hook's record must not take that
+    /// for a dependency of the pass. Other runs keep no record, and may have edited the files.
+    #[cfg(feature = "system")]
+    pub(crate) fn files_to_compare(&self) -> &dyn FileSystem {
+        match &self.recording {
+            Some(recording) if self.lookup.options().reads_index => recording.unrecorded(),
+            _ => &*self.lookup.file_system,
+        }
+    }
+
     /// Whether a file is inside a requested directory.
     pub(crate) fn covers(&self, path: &Path) -> bool {
         self.lookup.roots.iter().any(|root| path.starts_with(root))

@@ -108,6 +108,17 @@ fn an_edit_that_no_client_depends_on_needs_no_pass_with_a_record_and_one_without
 }
 
 #[test]
+fn a_file_does_not_start_to_matter_because_it_was_compared() {
+    let project = shop(&[]);
+    stage(&project, &[("sizes.yml", "small: 1\n")]);
+    assert_eq!(passes(&project), 2);
+    project.commit();
+
+    stage(&project, &[("sizes.yml", "small: 2\n")]);
+    assert_eq!(passes(&project), 0);
+}
+
+#[test]
 fn a_change_that_a_search_or_a_listing_may_notice_needs_both_passes() {
     let project = recorded_shop(&[
         ("chart/Chart.yaml", "name: shop\n"),
