@@ -24,6 +24,7 @@ use crate::{
     engine::load::parsing::PARSED_ALONE,
     input::{
         assembly::WORD_ENDINGS,
+        overlays::HAS_SETTING_NAME,
         reader::is_candidate,
         search::{HAS_TRIGGER, HAS_TRIGGER_ONCE_DECODED},
     },
@@ -55,8 +56,8 @@ enum Use {
 
 /// Every probe that a search uses. A stored query has only the id of its probe.
 fn probes() -> Vec<&'static dyn AnyProbe> {
-    let of_any_file: [&dyn AnyProbe; 4] =
-        [&HAS_TRIGGER, &HAS_TRIGGER_ONCE_DECODED, &PARSED_ALONE, &WORD_ENDINGS];
+    let of_any_file: [&dyn AnyProbe; 5] =
+        [&HAS_SETTING_NAME, &HAS_TRIGGER, &HAS_TRIGGER_ONCE_DECODED, &PARSED_ALONE, &WORD_ENDINGS];
     let probes = of_any_file.into_iter();
     #[cfg(feature = "tree-sitter")]
     let probes = probes.chain(crate::input::code::PROBES);

@@ -36,6 +36,8 @@ pub(crate) use self::dependencies::{
 pub(crate) use self::disabled::{OutputCounts, has_disabled_client};
 pub(crate) use self::graph::files_used_by;
 pub(crate) use self::units::{RenderUnit, Tool, units_of};
+#[cfg(feature = "system")]
+pub(crate) use self::values::HAS_SETTING_NAME;
 pub(crate) use self::varying::{mask_varying_values, varying_mention};
 pub(crate) use self::{
     chart::{charts_around, templates_filled_by},

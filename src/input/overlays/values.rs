@@ -19,7 +19,7 @@ use super::{
 use crate::{
     base::{
         sort::sorted_unique,
-        source::{Source, decode, file_name},
+        source::{Place, Probe, Source, decode, file_name},
         stage::is_stage,
     },
     input::{
@@ -27,10 +27,12 @@ use crate::{
         frameworks::config_source::is_application_file,
         layout::directories,
         search::{guarantee_key, has_client_settings, mentions, tuning_key, words},
-        syntax::yaml::TemplateAction,
-        syntax::yaml::looks_like_yaml,
+        syntax::yaml::{TemplateAction, looks_like_yaml},
     },
 };
+
+/// The key whose values every chart gets.
+const GLOBAL: &str = "global";
 
 /// Returns a change for each top-level key that a values file or a parent chart sets over a chart's own values.
 pub(super) fn values_changes(chart: &Path, files: &Files) -> Vec<Arc<OverlayChange>> {
@@ -78,21 +80,30 @@ pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<OverlayChang
         return Vec::new();
     }
 
-    let root =
-        first_document(path, files).filter(|root| root.get("apiVersion").and(root.get("kind")).is_none());
     let Ok(source) = files.scan(path) else { return Vec::new() };
-    let Some(root) = root else { return Vec::new() };
 
     // A change matters only if the file or the chart has a client's setting.
-    let charts = if has_setting_name(&source) { &project.paths } else { project.with_settings(files) };
+    let charts = if source.probe(&HAS_SETTING_NAME) { &project.paths } else { project.with_settings(files) };
     let is_named = path.ancestors().take(2).any(|part| file_name(part).contains("values"));
+    let is_for_chart_around = is_named && around.is_some();
+
+    // Most YAML files are not values, so they are only searched.
+    let has_key_of =
+        |chart: &PathBuf| ChartValues::of(chart, files).keys().any(|key| source.has(key, Place::WholeWord));
+    if !is_for_chart_around && !charts.iter().any(has_key_of) {
+        return Vec::new();
+    }
+    let root =
+        first_document(path, files).filter(|root| root.get("apiVersion").and(root.get("kind")).is_none());
+    let Some(root) = root else { return Vec::new() };
+
     let is_likely = is_named || around.is_some() || names_environment(path, files);
     let fits = |chart: &Arc<ChartValues>| {
         let keys_of_chart = root.fields().filter(|(key, _)| {
-            *key == "global" || chart.defaults.get(key).is_some() || chart.used.contains(*key)
+            *key == GLOBAL || chart.defaults.get(key).is_some() || chart.used.contains(*key)
         });
         let needed = if is_likely { root.members.len().div_ceil(2) } else { root.members.len() };
-        (is_named && around.is_some()) || keys_of_chart.count() >= needed
+        is_for_chart_around || keys_of_chart.count() >= needed
     };
     let charts = charts.iter().map(|chart| ChartValues::of(chart, files)).filter(fits);
     charts.flat_map(|chart| chart.changes(&source, &root)).collect()
@@ -136,17 +147,17 @@ impl Charts {
     fn with_settings(&self, files: &Files) -> &Vec<PathBuf> {
         let has_settings = |chart: &&PathBuf| {
             let values = ChartValues::of(chart, files);
-            has_setting_name(&values.source) || !values.deciding().is_empty()
+            values.source.probe(&HAS_SETTING_NAME) || !values.deciding().is_empty()
         };
         self.with_settings.get_or_init(|| self.paths.iter().filter(has_settings).cloned().collect())
     }
 }
 
-fn has_setting_name(source: &Source) -> bool {
+pub(crate) static HAS_SETTING_NAME: Probe<bool> = Probe::new("has the name of a setting", |source| {
     words(&source.whole_text()).any(|word| {
         guarantee_key(word).is_some() || tuning_key(word).is_some() || mentions(word, "connector")
     })
-}
+});
 
 /// A chart's own values, and how its templates use values.
 struct ChartValues {
@@ -160,6 +171,11 @@ struct ChartValues {
 }
 
 impl ChartValues {
+    /// Returns the top-level keys that a values file can have for this chart.
+    fn keys(&self) -> impl Iterator<Item = &str> {
+        self.defaults.fields().map(|(key, _)| key).chain(self.used.iter().map(String::as_str)).chain([GLOBAL])
+    }
+
     fn of(chart: &Path, files: &Files) -> Arc<Self> {
         files.cached(chart, || {
             let file_system =

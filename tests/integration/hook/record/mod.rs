@@ -119,6 +119,18 @@ fn a_file_does_not_start_to_matter_because_it_was_compared() {
 }
 
 #[test]
+fn yaml_beside_a_chart_matters_once_it_has_a_key_of_that_chart() {
+    let project = recorded_shop(&[
+        ("chart/Chart.yaml", "name: shop\n"),
+        ("chart/values.yaml", "image: shop\nproducer:\n  acks: all\n"),
+    ]);
+    stage(&project, &[("labels.yml", "bug: blue\nimages: green\n")]);
+    assert_eq!(passes(&project), 0);
+    stage(&project, &[("labels.yml", "image: green\n")]);
+    assert_eq!(passes(&project), 2);
+}
+
+#[test]
 fn a_change_that_a_search_or_a_listing_may_notice_needs_both_passes() {
     let project = recorded_shop(&[
         ("chart/Chart.yaml", "name: shop\n"),
