@@ -106,4 +106,21 @@ mod tests {
         write("staged", "22");
         assert!(!work_tree.is_disk_unchanged());
     }
+
+    #[test]
+    fn a_file_that_is_only_announced_is_not_listed() {
+        let directory = tempfile::tempdir().unwrap();
+        for name in ["announced", "staged"] {
+            fs::write(directory.path().join(name), "1").unwrap();
+        }
+        for command in [&["init", "-q"][..], &["add", "staged"], &["add", "-N", "announced"]] {
+            run_git(directory.path(), command).unwrap();
+        }
+
+        let listing = WorkTree::staged_at(directory.path()).unwrap().staged_listing();
+        assert_eq!(
+            Vec::from_iter(fields(&listing).filter_map(record).map(|(_, path)| path)),
+            [Path::new("staged")]
+        );
+    }
 }

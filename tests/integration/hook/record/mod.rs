@@ -193,6 +193,13 @@ fn a_class_that_starts_to_use_or_extend_a_factory_matters() {
 }
 
 #[test]
+fn a_line_that_only_the_comparison_reads_keeps_its_notice() {
+    let project = recorded_shop(&[("topics.yml", "orders:\n  minInsyncReplicas: 2\n")]);
+    stage(&project, &[("topics.yml", "orders:\n  minInsyncReplicas: 1\n")]);
+    assert!(project.run_line(HOOK).err.contains("lowers min.insync.replicas from 2 to 1"));
+}
+
+#[test]
 fn a_blocked_commit_stays_blocked_and_its_reversal_needs_no_pass() {
     let project = recorded_shop(&[]);
     stage(&project, &[(LEVELS, &constant("common", "Levels", "1"))]);
@@ -398,7 +405,7 @@ fn a_policy_that_git_does_not_track_is_read_again() {
         let log = Run::of(project.command(&arguments).env("ACKWARD_LOG", "debug"), b"").err;
         assert_eq!(log.matches("reading the current files").count(), passes);
 
-        fs::write(&policy, "client = 'none'\n").unwrap();
+        fs::remove_file(&policy).unwrap();
         project.run(&arguments).assert_status(2);
     }
 }
