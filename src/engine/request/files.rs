@@ -160,8 +160,8 @@ pub(crate) fn read_in(
     if file_system.is_on_disk() && input.shown.trim_start_matches("../").contains("/../") {
         return read(input);
     }
-    match file_system.read(&input.path(working_dir)) {
-        Ok(bytes) => Ok(Source::new(input.shown.clone(), bytes)),
+    match file_system.read_source(&input.path(working_dir), &input.shown) {
+        Ok(source) => Ok(source),
         // The user may name a pipe.
         Err(_) if file_system.is_on_disk() || matches!(input.place, InputSource::Given(_)) => read(input),
         Err(error) => Err(read_error(input, &error)),
