@@ -133,8 +133,13 @@ fn yaml_beside_a_chart_matters_once_it_has_a_key_of_that_chart() {
 #[test]
 fn the_search_for_the_limit_of_a_broker_makes_no_other_file_matter() {
     let producer = "bootstrap.servers=k:1\ntransactional.id=orders\ntransaction.timeout.ms=3600000\n";
-    let project =
-        recorded_shop(&[("ledger/producer.properties", producer), ("issues/labels.yml", "bug: red\n")]);
+    // The project is searched only if a loaded file mentions the limit.
+    let code = sender("orders", "\"all\"") + "// See transaction.max.timeout.ms.\n";
+    let project = recorded_shop(&[
+        ("ledger/producer.properties", producer),
+        (SENDER, &code),
+        ("issues/labels.yml", "bug: red\n"),
+    ]);
     stage(&project, &[("issues/labels.yml", "bug: blue\n")]);
     assert_eq!(passes(&project), 0);
 }
