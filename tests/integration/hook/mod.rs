@@ -22,9 +22,9 @@ mod own_prefixes;
 mod pasted_steps;
 mod property;
 mod real_values;
-#[cfg(unix)]
 mod record;
 pub(crate) mod review;
+#[cfg(unix)]
 mod set_up;
 mod several_clients;
 mod shared_ids;
