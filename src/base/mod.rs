@@ -1,5 +1,6 @@
 //! Source text, release numbers and other types that every module uses.
 
+pub(crate) mod hash;
 #[cfg(feature = "system")]
 pub(crate) mod line_diff;
 pub(crate) mod placeholder;

@@ -1,9 +1,5 @@
 //! Resolves the clients of a file for the inventory of guarantees and for requirements.
 
-use std::hash::BuildHasher;
-
-use foldhash::quality::FixedState;
-
 use super::{
     clients::{ListedClient, PlaceholderDefault, join_names},
     connection::Connection,
@@ -17,6 +13,7 @@ use crate::{
         rule::{FileTarget, input::RuleInput, options::Options, policy, project_facts::ProjectFacts},
     },
     base::{
+        hash::stable_hash,
         sort::sorted_unique,
         source::{FileSpan, Span},
         version::{Version, VersionSet},
@@ -52,7 +49,7 @@ impl ListedClient {
     fn add_full_detail(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
         let mut sum = 0_u64;
         for entry in client.configured.entries() {
-            let hash = FixedState::default().hash_one((entry.key, entry.marked_value()));
+            let hash = stable_hash((entry.key, entry.marked_value()));
             sum = sum.wrapping_add(hash);
             let is_common = !entry.has_text() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
             if !is_common {

@@ -2,15 +2,12 @@
 //!
 //! A query may be stored, and a word may come from a file. So a query has only the hash of its word.
 
-use std::hash::BuildHasher;
-
-use foldhash::quality::FixedState;
 use memchr::memmem;
 use serde::{Deserialize, Serialize};
 
 #[cfg(feature = "system")]
 use crate::base::sort::sorted_unique;
-use crate::base::text::is_word_byte;
+use crate::base::{hash::stable_hash, text::is_word_byte};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Query {
@@ -32,11 +29,6 @@ pub(crate) enum Place {
 /// The first byte, the length and the hash of a word, which are enough to recognise it in a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Word(u8, usize, u64);
-
-/// Returns a hash that is the same in each run of one build.
-pub(crate) fn stable_hash(value: impl std::hash::Hash) -> u64 {
-    FixedState::default().hash_one(value)
-}
 
 pub(super) fn whole_words<'a>(text: &'a [u8], word: &'a [u8]) -> impl Iterator<Item = usize> + 'a {
     memmem::find_iter(text, word).filter(move |at| {

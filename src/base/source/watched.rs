@@ -14,7 +14,8 @@ use std::{
 
 use foldhash::HashSet;
 
-use super::query::{Place, Query, Word, stable_hash};
+use super::query::{Place, Query, Word};
+use crate::base::hash::stable_hash;
 
 thread_local! {
     /// The address of the [`TextUse`] of the file that a probe is reading on this thread.

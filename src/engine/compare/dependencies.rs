@@ -12,10 +12,11 @@ use serde::{Deserialize, Serialize};
 use super::changed_text::has_compared_text;
 use crate::{
     base::{
+        hash::stable_hash,
         sort::sorted_unique,
         source::{
             Source, file_name,
-            query::{Query, stable_hash},
+            query::Query,
             search::{AnyProbe, answer_alike},
             slash_path,
         },

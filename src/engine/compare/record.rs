@@ -17,7 +17,7 @@ use super::dependencies::Dependencies;
 use crate::{
     analysis::suppress::calendar,
     base::{
-        source::query::stable_hash,
+        hash::stable_hash,
         vfs::{Access, FileKind, FileSystem, Recording},
     },
     workspace::{

@@ -1,15 +1,13 @@
 //! Finds the subject of each finding, by which two revisions are compared.
 
-use std::{collections::HashMap, hash::BuildHasher};
-
-use foldhash::quality::FixedState;
+use std::collections::HashMap;
 
 use crate::{
     analysis::{
         finding::{ClientId, Finding, Mistake, MistakenValue, Subject},
         rule::{Rule, calls_line_ignored, definition::PolicyFlag},
     },
-    base::sort::sorted_unique,
+    base::{hash::stable_hash, sort::sorted_unique},
     engine::load::loaded::LoadedFile,
     input::{
         client::{Client, ClientEntry, split_own_name},
@@ -61,7 +59,7 @@ impl SubjectFinder {
         let flagged = finding.at.as_ref().and_then(|at| files[finding.file].parsed.whole().entry_at(at));
         let mut digest = |value: &str| {
             let cached = self.digests.entry((value.as_ptr().addr(), value.len()));
-            *cached.or_insert_with(|| FixedState::default().hash_one(value))
+            *cached.or_insert_with(|| stable_hash(value))
         };
 
         // A framework's prefixes select its clients, but an application's prefix is only a name.

@@ -1,9 +1,7 @@
 //! The evaluator's results: the places that construct clients, and the configuration that each client
 //! receives.
 
-use std::{hash::BuildHasher, sync::Arc};
-
-use foldhash::fast::FixedState;
+use std::sync::Arc;
 
 use super::{
     ir::{Name, Site},
@@ -11,7 +9,10 @@ use super::{
     target::ClientTarget,
 };
 use crate::{
-    base::source::{Source, Span},
+    base::{
+        hash::stable_hash,
+        source::{Source, Span},
+    },
     input::{client::ConstructionCall, document::Limit},
     kafka::Role,
 };
@@ -206,9 +207,9 @@ pub(crate) enum OpenReason {
 
 impl CodeClient {
     pub(crate) fn call(&self) -> ConstructionCall {
-        let hash = |text: &str| FixedState::default().hash_one(text);
-        let settings =
-            self.writes().filter_map(|write| Some((hash(&write.key), hash(write.value.known_text()?))));
+        let settings = self
+            .writes()
+            .filter_map(|write| Some((stable_hash(&*write.key), stable_hash(write.value.known_text()?))));
         ConstructionCall {
             settings: settings.collect(),
             caller: self.entry_point.to_string(),

@@ -1,11 +1,9 @@
 //! One effective value of a row, with the line that sets it.
 
-use std::{borrow::Cow, hash::BuildHasher};
-
-use foldhash::fast::FixedState;
+use std::borrow::Cow;
 
 use crate::{
-    base::source::FileSpan,
+    base::{hash::stable_hash, source::FileSpan},
     input::{client::ClientEntry, document::UNKNOWN, layout::is_source_code},
     kafka::{Definition, KeyId, Value, is_public_setting, key, secret_parts},
     model::{
@@ -72,7 +70,7 @@ impl State {
 
     fn of_text(text: &str) -> Self {
         if text.len() > MAX_VALUE_BYTES {
-            return Self::Long { bytes: text.len(), hash: FixedState::default().hash_one(text) };
+            return Self::Long { bytes: text.len(), hash: stable_hash(text) };
         }
         Self::Known(text.into())
     }

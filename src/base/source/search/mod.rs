@@ -7,10 +7,10 @@ use memchr::memmem;
 
 use super::{
     Source,
-    query::{Place, Query, stable_hash},
+    query::{Place, Query},
     watched::{Lookups, Text},
 };
-use crate::base::sort::sorted_unique;
+use crate::base::{hash::stable_hash, sort::sorted_unique};
 
 /// A question that takes more than a word. Its answer must depend only on the name and the text of the file.
 pub(crate) struct Probe<T> {
