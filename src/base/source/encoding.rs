@@ -9,7 +9,7 @@ use std::{
 use encoding_rs::{Encoding, UTF_8};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
-use super::{Place, Source, SourceInner, Text, WatchedText};
+use super::{Probe, Source, SourceInner, Text, WatchedText};
 
 /// Returns the text of a file without its byte order mark. Invalid bytes become replacement characters.
 pub(crate) fn decode(bytes: &[u8]) -> Cow<'_, str> {
@@ -26,9 +26,15 @@ pub(crate) fn is_utf16(bytes: &[u8]) -> bool {
     Encoding::for_bom(bytes).is_some_and(|(encoding, _)| encoding != UTF_8)
 }
 
+pub(crate) static IS_UTF16: Probe<bool> = Probe::new("is UTF-16", |source| is_utf16(source.bytes()));
+
+pub(crate) static STARTS_WITH_NUL_BYTE: Probe<bool> = Probe::new("starts with a NUL byte", |source| {
+    matches!(source.bytes(), [0, b'\t'..=b'~', ..] | [b'\t'..=b'~', 0, ..])
+});
+
 impl Source {
     pub(crate) fn is_utf16(&self) -> bool {
-        self.has(b"\xff\xfe", Place::Start) || self.has(b"\xfe\xff", Place::Start)
+        self.probe(&IS_UTF16)
     }
 
     /// Converts a UTF-16 file to UTF-8, and returns any other file unchanged. A converted file cannot be
@@ -50,8 +56,7 @@ impl Source {
 
     /// Whether the first character comes with a NUL byte, as ASCII does in UTF-16 without a byte order mark.
     pub(crate) fn starts_with_nul_byte(&self) -> bool {
-        self.has("\0", Place::Anywhere)
-            && matches!(self.bytes(), [0, b'\t'..=b'~', ..] | [b'\t'..=b'~', 0, ..])
+        self.probe(&STARTS_WITH_NUL_BYTE)
     }
 
     /// The file as it is on disk, if [`decode_utf16`](Self::decode_utf16) converted it.

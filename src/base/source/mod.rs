@@ -1,7 +1,7 @@
 //! Source files and the conversion of byte offsets to text, lines and columns, independent of file format.
 
 mod decoded;
-mod encoding;
+pub(crate) mod encoding;
 mod escape;
 mod file_span;
 mod key_index;

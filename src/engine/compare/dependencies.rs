@@ -15,7 +15,9 @@ use crate::{
         hash::stable_hash,
         sort::sorted_unique,
         source::{
-            Source, file_name,
+            Source,
+            encoding::{IS_UTF16, STARTS_WITH_NUL_BYTE},
+            file_name,
             query::Query,
             search::{AnyProbe, answer_alike},
             slash_path,
@@ -57,8 +59,15 @@ enum Use {
 
 /// Every probe that a search uses. A stored query has only the id of its probe.
 fn probes() -> Vec<&'static dyn AnyProbe> {
-    let of_any_file: [&dyn AnyProbe; 5] =
-        [&HAS_SETTING_NAME, &HAS_TRIGGER, &HAS_TRIGGER_ONCE_DECODED, &PARSED_ALONE, &WORD_ENDINGS];
+    let of_any_file: [&dyn AnyProbe; _] = [
+        &HAS_SETTING_NAME,
+        &HAS_TRIGGER,
+        &HAS_TRIGGER_ONCE_DECODED,
+        &IS_UTF16,
+        &PARSED_ALONE,
+        &STARTS_WITH_NUL_BYTE,
+        &WORD_ENDINGS,
+    ];
     let probes = of_any_file.into_iter();
     #[cfg(feature = "tree-sitter")]
     let probes = probes.chain(crate::input::code::PROBES);

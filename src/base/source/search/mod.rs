@@ -70,8 +70,8 @@ impl Source {
     }
 
     /// Whether the file has `word` at `place`.
-    pub(crate) fn has(&self, word: &(impl AsRef<[u8]> + ?Sized), place: Place) -> bool {
-        let word = word.as_ref();
+    pub(crate) fn has(&self, word: &str, place: Place) -> bool {
+        let word = word.as_bytes();
         place.has(self.0.text.search_words(place, [word].into_iter()).bytes(), word)
     }
 

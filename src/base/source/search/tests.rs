@@ -3,6 +3,7 @@ use std::sync::Arc;
 use super::*;
 use crate::base::source::{
     KeyIndex,
+    encoding::STARTS_WITH_NUL_BYTE,
     watched::{Lookups, TextUse},
 };
 
@@ -22,7 +23,12 @@ fn tells_apart<T, const N: usize>(search: impl Fn(&Source) -> T, others: [&str; 
     others.map(|other| {
         let versions = ["one two", other].map(|text| Source::new("a", text.into()));
         let is_alike = |queries: Vec<_>| {
-            answer_alike(versions.each_ref(), &queries, &[&LINE_COUNT, &WORDS], &lookups.keys())
+            answer_alike(
+                versions.each_ref(),
+                &queries,
+                &[&LINE_COUNT, &STARTS_WITH_NUL_BYTE, &WORDS],
+                &lookups.keys(),
+            )
         };
         !usage.queries().is_some_and(is_alike)
     })
@@ -55,6 +61,7 @@ fn any_other_access_makes_every_change_count() {
 fn a_probe_counts_by_its_answer() {
     assert_eq!(tells_apart(|source| source.probe(&LINE_COUNT), ["six", "one\ntwo"]), [false, true]);
     assert_eq!(tells_apart(|source| source.is_larger_than(7), ["six", "one three"]), [false, true]);
+    assert_eq!(tells_apart(Source::starts_with_nul_byte, ["one\0", "o\0n\0e\0"]), [false, true]);
     assert_eq!(tells_apart(|source| source.probe(&UNLISTED), ["six"]), [true]);
 }
 
