@@ -188,8 +188,8 @@ pub(crate) struct NoProject;
 
 impl ProjectInfo for NoProject {}
 
-/// A cache marker for a file that has no settings and no sign of a client.
-struct Blank;
+/// Caches whether a file has no settings and no sign of a client.
+struct IsBlank(bool);
 
 /// The files of a run, and a cache of the values that readers derive from them.
 ///
@@ -303,15 +303,13 @@ impl Files {
     #[cfg(feature = "tree-sitter")]
     pub(crate) fn scan_code(&self, path: &Path, is_needed: fn(&Source) -> bool) -> Result<Source, ReadError> {
         let source = self.scan_within(MAX_SPARE_BYTES, path)?;
-        if !is_needed(&source) && !source.starts_with_nul_byte() {
-            self.cached(path, || Blank);
-        }
+        self.cached(path, || IsBlank(!is_needed(&source) && !source.starts_with_nul_byte()));
         Ok(source)
     }
 
     /// Whether a file is known to have no settings and no sign of a client.
     pub(crate) fn is_blank(&self, path: &Path) -> bool {
-        self.cache.get::<Blank>(path).is_some()
+        self.cache.get::<IsBlank>(path).is_some_and(|is_blank| is_blank.0)
     }
 
     /// Frees the text of a file that is unlikely to be needed again, if memory is short.
