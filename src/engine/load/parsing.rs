@@ -116,16 +116,16 @@ impl PendingInput {
         }
 
         let read = || cache.scan(&path).map_err(|error| files::read_error(&input, &error));
-        let parse = || match cache.parsed_earlier(&path) {
-            _ if is_unparsed => Ok(Arc::new(unparsed_document(&read()?, Syntax::Properties).into())),
-            Some(file) => Ok(file),
-            None => Ok(Arc::new(logs::parse(read()?))),
+        let parse = || {
+            if is_unparsed {
+                Ok(Arc::new(unparsed_document(&read()?, Syntax::Properties).into()))
+            } else {
+                cache.scan_parsed(&path).map_err(|error| files::read_error(&input, &error))
+            }
         };
         let classified = match assembled {
             Some(assembled) => assembled.into_file(parse).map(Arc::new).map(ClassifiedFile::new),
-            None if is_needed || is_unparsed || cache.parsed_earlier(&path).is_some() => {
-                parse().map(ClassifiedFile::new)
-            }
+            None if is_needed || is_unparsed || cache.is_parsed(&path) => parse().map(ClassifiedFile::new),
             None => read().map(|source| source.probe(&PARSED_ALONE)),
         };
         let ClassifiedFile { file, classification, is_unrelated } = match classified {

@@ -347,9 +347,14 @@ impl Files {
         Ok(self.cached(&normalize_path(path), || (self.parse)(source)))
     }
 
-    /// Returns a file that [`Self::parsed`] has parsed already.
-    pub(crate) fn parsed_earlier(&self, path: &Path) -> Option<Arc<ParsedFile>> {
-        self.cache.get(path)
+    /// Whether [`Self::parsed`] has parsed a file already.
+    pub(crate) fn is_parsed(&self, path: &Path) -> bool {
+        self.cache.get::<ParsedFile>(path).is_some()
+    }
+
+    /// Parses a file without caching the result.
+    pub(crate) fn scan_parsed(&self, path: &Path) -> Result<Arc<ParsedFile>, ReadError> {
+        self.cache.get(path).map_or_else(|| Ok(Arc::new((self.parse)(self.scan(path)?))), Ok)
     }
 
     /// Returns the entries of a directory, sorted. Empty if it cannot be listed.
