@@ -84,8 +84,11 @@ impl Recording {
 
 #[cfg(feature = "system")]
 impl Recording {
-    pub(crate) fn accesses(&self) -> Vec<(PathBuf, Access)> {
-        self.lock().iter().map(|(path, access)| (path.into(), access.clone())).collect()
+    /// Returns the accesses to the paths that pass `is_wanted`, which must not use this recording.
+    pub(crate) fn accesses(&self, is_wanted: impl Fn(&Path) -> bool) -> Vec<(PathBuf, Access)> {
+        let accesses = self.lock();
+        let wanted = accesses.iter().filter(|(path, _)| is_wanted(path.as_ref()));
+        wanted.map(|(path, access)| (path.into(), access.clone())).collect()
     }
 
     /// Returns the hashes of the keys that were looked up in an index.

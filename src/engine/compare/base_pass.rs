@@ -142,9 +142,8 @@ impl<'a> History<'a> {
             return true;
         }
 
-        let accesses = recording.accesses();
-        let replaced = accesses.iter().filter(|(path, _)| old.replaces(path));
-        let dependencies = Dependencies::new(replaced, recording.looked_up_keys(), old);
+        let replaced = recording.accesses(|path| old.replaces(path));
+        let dependencies = Dependencies::new(&replaced, recording.looked_up_keys(), old);
         dependencies.may_differ(revision, self.request.files_to_compare(), &self.scope.here)
     }
 

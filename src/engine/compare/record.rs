@@ -115,7 +115,7 @@ impl RecordFile {
             return Err(io::Error::other("a file changed during the run"));
         }
 
-        let accesses = recording.accesses();
+        let accesses = recording.accesses(|_| true);
         let is_in_tree = |path: &Path| {
             self.staged.path_in_repository(path).is_some_and(|real| self.work_tree.lists_state_of(&real))
         };
