@@ -5,8 +5,6 @@
 
 use std::{collections::HashSet, path::Path};
 
-use memchr::memmem::Finder;
-
 use super::{context::Context, groups::ClientGroup};
 use crate::{
     analysis::{
@@ -142,12 +140,10 @@ fn setter_in_code(_key: &str, _file: &Source, _top: &Path, _cache: &Files) -> Op
 impl SetByBroker {
     fn search(key: &str, directory: &Path, cache: &Files) -> Self {
         let variable = key.to_ascii_uppercase().replace('.', "_");
-        let finders = [Finder::new(key), Finder::new(&variable)];
         let entries = cache.list(directory);
         let candidates = entries.iter().filter(|entry| reader::is_candidate(entry.name()));
         let sources = candidates.filter_map(|entry| cache.scan(&entry.path).ok());
-        let mentioning =
-            sources.filter(|source| finders.iter().any(|finder| finder.find(source.bytes()).is_some()));
+        let mentioning = sources.filter(|source| source.contains_any(&[key, &variable]));
         Self(mentioning.map(reader::read).any(|parsed| {
             classify(&parsed).zip_clients(&parsed).any(|(part, classification)| {
                 classification.kind.role() == Some(Role::Broker) && part.last(key).is_some()

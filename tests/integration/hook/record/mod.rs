@@ -142,6 +142,12 @@ fn the_search_for_the_limit_of_a_broker_makes_no_other_file_matter() {
     ]);
     stage(&project, &[("issues/labels.yml", "bug: blue\n")]);
     assert_eq!(passes(&project), 0);
+
+    // Another search covers the directories of the producer.
+    stage(&project, &[("labels.yml", "bug: blue\n")]);
+    assert_eq!(passes(&project), 0);
+    stage(&project, &[("labels.yml", "# TRANSACTION_MAX_TIMEOUT_MS\n")]);
+    assert_eq!(passes(&project), 2);
 }
 
 #[test]
