@@ -36,34 +36,26 @@ impl WorkTree {
         let mut added: HashSet<&[u8]> = self.staged_entries().collect();
         let removed: Vec<_> = fields(listing).filter(|entry| !added.remove(entry)).collect();
 
+        // An edited file has an entry in both lists, and its old entry comes first.
+        let mut paths = HashSet::default();
         let mut differences = Vec::new();
-        for (entry, is_old) in added
-            .into_iter()
-            .map(|entry| (entry, false))
-            .chain(removed.into_iter().map(|entry| (entry, true)))
-        {
+        let old_entries = removed.into_iter().map(|entry| (entry, true));
+        for (entry, is_old) in old_entries.chain(added.into_iter().map(|entry| (entry, false))) {
             let ([_, mode, id], path) = record(entry)?;
             if matches!(mode, LINK | SUBMODULE) || self.is_left_out(&path) {
                 return None;
             }
-            let mode = if is_old { mode } else { ABSENT }.into();
-            differences.push(PathChange {
-                mode,
-                id: id.into(),
-                path,
-                renamed_to: None,
-                is_deleted: false,
-                is_unmerged: false,
-            });
+            if paths.insert(path.clone()) {
+                differences.push(PathChange {
+                    mode: if is_old { mode } else { ABSENT }.into(),
+                    id: id.into(),
+                    path,
+                    renamed_to: None,
+                    is_deleted: false,
+                    is_unmerged: false,
+                });
+            }
         }
-
-        // An edited file has an entry in both lists.
-        let edited: HashSet<_> = differences
-            .iter()
-            .filter(|change| change.mode != ABSENT)
-            .map(|change| change.path.clone())
-            .collect();
-        differences.retain(|change| change.mode != ABSENT || !edited.contains(&change.path));
 
         let mut revision = Revision::new(self.git.top());
         self.undo_local_state(&mut revision).ok()?;
