@@ -27,7 +27,7 @@ use crate::{
     engine::load::parsing::PARSED_ALONE,
     input::{
         assembly::WORD_ENDINGS,
-        overlays::HAS_SETTING_NAME,
+        overlays::{HAS_SETTING_NAME, MANIFEST},
         reader::is_candidate,
         search::{HAS_TRIGGER, HAS_TRIGGER_ONCE_DECODED},
     },
@@ -175,5 +175,5 @@ fn is_document(path: &Path, files: &dyn FileSystem) -> bool {
         && !is_candidate(file_name(path))
         && !file_name(path).starts_with("Dockerfile")
         && !file_name(path).starts_with("env.")
-        && !path.ancestors().skip(1).any(|directory| files.is_file(&directory.join("Chart.yaml")))
+        && !path.ancestors().skip(1).any(|directory| files.is_file(&directory.join(MANIFEST)))
 }
