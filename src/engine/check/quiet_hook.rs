@@ -48,8 +48,12 @@ impl Check {
 
         let mut request = self.find_files(tracked, options, notices)?;
         let run = self.run_all_steps(&mut request, notices)?;
-        let recording = request.recording.filter(|_| !request.reads_base);
-        Ok(Some((run, file.zip(recording).map(|(file, recording)| NewRecord { file, recording }))))
+        // A record describes one tree, so a pass that also read the base cannot leave one.
+        let record = match (file, request.recording) {
+            (Some(file), Some(recording)) if !request.reads_base => Some(NewRecord { file, recording }),
+            _ => None,
+        };
+        Ok(Some((run, record)))
     }
 
     /// Returns the record of a run, if it is the quiet hook and reads only staged files and those outside the repository.

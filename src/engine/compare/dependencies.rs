@@ -37,7 +37,7 @@ use crate::{
 /// The extensions of documents and images. No reader looks for them in a directory listing, except in a Helm chart.
 const DOCUMENT_EXTENSIONS: [&str; 9] = ["adoc", "gif", "jpeg", "jpg", "md", "pdf", "png", "rst", "svg"];
 
-/// What a pass did with the files of its repository. It holds no text of a file, so it can be stored.
+/// The paths of a repository that a pass accessed, and its searches in each. No text of a file is included, so this can be stored.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Dependencies {
     /// The use of each accessed path, by its [`key_of`].

@@ -107,7 +107,7 @@ pub(crate) fn downgrade_if_code_is_absent(finding: &mut Finding, client: &Client
     if !finding.ignores_only_address_of(client) || source.name() == STDIN {
         return;
     }
-    // Whoever checks an application's own file alone has its code at hand.
+    // A user who checks an application's own file alone can look in its code, so the finding keeps its severity.
     let lacks_own_files = client.layered().is_some_and(|client| client.application.lacks_own_files);
     if is_application_file(source.file_name()) && !lacks_own_files {
         return;

@@ -29,8 +29,9 @@ impl<'a> ClientFindings<'a> {
     pub(super) fn any_of(&self, row: &ListedClient, test: impl Fn(&Finding) -> bool) -> bool {
         row.keys.iter().any(|key| {
             let ClientKey::Read { path, part, role, .. } = key else { return false };
-            let is_of_role =
-                |finding: &Finding| finding.roles.iter().any(|own| [*role, Role::Shared].contains(own));
+            let is_of_role = |finding: &Finding| {
+                finding.roles.iter().any(|affected| [*role, Role::Shared].contains(affected))
+            };
             let findings = self.0.get(&(path.as_str(), *part));
             findings
                 .is_some_and(|findings| findings.iter().any(|finding| is_of_role(finding) && test(finding)))

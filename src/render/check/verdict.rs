@@ -154,8 +154,10 @@ impl RunVerdict<'_> {
             return None;
         }
         let hidden = ClientFindings::new(self.report.findings.iter(), self.report);
-        let accepted =
-            ClientFindings::new(self.report.suppressed.iter().map(|one| &one.finding), self.report);
+        let accepted = ClientFindings::new(
+            self.report.suppressed.iter().map(|suppressed| &suppressed.finding),
+            self.report,
+        );
         let requires_idempotence = |finding: &Finding| {
             let shortfall = finding.shortfall.as_ref();
             shortfall
