@@ -29,6 +29,8 @@ pub(crate) struct LayerSetting {
     pub(crate) may_be_absent: bool,
     /// The only text that code can write, if the value is unknown because the write has a condition.
     pub(crate) only_text: Option<Box<str>>,
+    /// Whether the value depends on a condition that only other branches of the code decide.
+    pub(crate) is_undecided: bool,
     /// How the setting differs between the branches of the code that creates the client, if it does.
     pub(crate) variation: Option<BranchVariation>,
     /// Other code that may read this setting. If there is any, this client need not recognise the key.
@@ -164,6 +166,7 @@ impl LayerSetting {
             explicit: Explicit::Yes,
             may_be_absent: false,
             only_text: None,
+            is_undecided: false,
             variation: None,
             other_reader: None,
             provenance: None,

@@ -121,6 +121,8 @@ pub(crate) struct Write {
     pub is_certain: bool,
     /// For a write under such a condition, the text that the key gets if code writes it at all.
     pub only_text: Option<Name>,
+    /// Whether the value is unknown because this branch does not decide the conditions of the key's writes.
+    pub is_undecided: bool,
 }
 
 /// The location and form of a key and its value in the source. Both are in the same file.

@@ -40,6 +40,26 @@ fn a_login_is_ignored_only_if_no_branch_uses_it() {
 }
 
 #[test]
+fn an_unrelated_condition_does_not_hide_an_ignored_login() {
+    let protocol = |value| format!(r#"p.put("security.protocol", {value});"#);
+    let [sasl, tls, plain, given] = [r#""SASL_SSL""#, r#""SSL""#, r#""PLAINTEXT""#, "args[1]"].map(protocol);
+    let when = r#"if (System.getenv().getOrDefault("SECURE", "no").equals("yes"))"#;
+    let unrelated = r#"if (args.length > 3) p.put("linger.ms", "9");"#;
+    let handler = r#"p.put("sasl.client.callback.handler.class", args[2]);"#;
+
+    for (statements, rule) in [
+        (format!("{when} {sasl}"), None),
+        (format!("{when} {given}"), None),
+        (format!("{when} p.putAll(Secrets.load());"), None),
+        (format!("{when} {tls}"), Some("security-protocol-missing")),
+        (format!("{plain} {when} {handler}"), Some("sasl-settings-unread")),
+    ] {
+        let found = failing_rules(&format!("{LOGIN} {statements} {unrelated}"));
+        assert!(rule.map_or(found.is_empty(), |rule| found.contains(rule)), "{statements}: {found}");
+    }
+}
+
+#[test]
 fn another_profile_is_no_branch() {
     let members = format!(
         "@org.springframework.beans.factory.annotation.Value(\"${{app.protocol}}\") String protocol;\n\

@@ -13,6 +13,7 @@ use crate::{
     },
     base::source::FileSpan,
     input::client::{Client, ClientEntry},
+    kafka::KeyId,
 };
 
 /// Drops the findings whose settings are only unused while a condition in code switches their feature off. An example is
@@ -32,6 +33,7 @@ pub(in crate::analysis::rule) fn drop_if_read_on_other_branch(findings: &mut Vec
         let is_read = |entry: ClientEntry<'_>| {
             parts.iter().enumerate().any(|(part, other)| {
                 are_branches_of_one_call(client, other)
+                    && may_switch_differently(finding, client, other)
                     && other.last(entry.key).is_some_and(|same| same.location() == entry.location())
                     && !ignored_by_part.contains(&(part, entry.location()))
             })
@@ -46,6 +48,19 @@ fn ignored_entries<'a>(finding: &'a Finding, client: &'a Client) -> impl Iterato
     let is_unread = rule(finding.rule).is_some_and(|rule| matches!(rule.predicate, Predicate::Unread(_)));
     let involved = is_unread.then(|| entries(finding, client)).into_iter().flatten();
     involved.filter(|entry| tested_keys(finding).all(|switch| switch.name() != entry.key))
+}
+
+/// Whether `other` may give another value to a setting that the finding's rule tests. The lack of a finding does not show
+/// that, because a branch also has none if it leaves one of the settings undecided.
+fn may_switch_differently(finding: &Finding, client: &Client, other: &Client) -> bool {
+    tested_keys(finding).map(KeyId::name).any(|switch| {
+        let [ours, theirs] = [client, other].map(|branch| {
+            let is_open = branch.layered().is_some_and(|layered| layered.may_override(switch));
+            (branch.last(switch).map(|entry| entry.marked_value()), is_open)
+        });
+        let setting = other.last(switch).and_then(|entry| entry.setting());
+        ours != theirs && setting.is_none_or(|setting| !setting.is_undecided)
+    })
 }
 
 /// Whether one call creates either client. A profile or a container is no branch, because it is known to run as it is.

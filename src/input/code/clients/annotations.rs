@@ -161,6 +161,7 @@ pub(super) fn annotation_write(source: &Source, key: &str, text: String, span: S
         definition: None,
         is_certain: true,
         only_text: None,
+        is_undecided: false,
     }
 }
 

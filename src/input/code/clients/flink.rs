@@ -359,6 +359,7 @@ impl<'a> EmbeddedSql<'a> {
                 definition: None,
                 is_certain: true,
                 only_text: None,
+                is_undecided: false,
             });
         }
         Some(Self { scanned, script, writes })

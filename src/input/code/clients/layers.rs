@@ -171,6 +171,7 @@ impl LayerBuilder<'_> {
         let mut setting = LayerSetting::new(key, value_of(&write.value), LayerOrigin::File(location))
             .with_key_as_display_name();
         setting.only_text = write.only_text.as_deref().map(Into::into);
+        setting.is_undecided = write.is_undecided;
         setting.variation = self.variations.variation_of(write);
         // A variable is initially empty, and the branch that leaves it empty may never run.
         let is_initial = self.code.is_branch && write.value.text.is_empty() && !write.place.is_value_literal;

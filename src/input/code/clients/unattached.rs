@@ -97,5 +97,6 @@ fn write_for_site(unit: &CompilationUnit, site: &Site, target: &ClientTarget) ->
         definition: None,
         is_certain: true,
         only_text: None,
+        is_undecided: false,
     })
 }

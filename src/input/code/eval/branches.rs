@@ -149,6 +149,7 @@ impl Machine<'_> {
             value: Constant::unknown(),
             is_certain,
             only_text: if let [text] = &texts[..] { text.clone() } else { None },
+            is_undecided: true,
             ..self.finalize_write(key, &SymbolicValue::Null, place)
         }
     }
@@ -174,6 +175,7 @@ impl Machine<'_> {
             place: place.clone(),
             is_certain: true,
             only_text: None,
+            is_undecided: false,
         }
     }
 

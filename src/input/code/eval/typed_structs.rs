@@ -166,6 +166,7 @@ impl Machine<'_> {
             definition: None,
             is_certain: false,
             only_text: None,
+            is_undecided: false,
         };
         for retainer in &configuration.retained_by {
             let construction = &mut self.output.constructions[*retainer];
