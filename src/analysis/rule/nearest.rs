@@ -4,6 +4,9 @@ use std::{collections::HashMap, sync::LazyLock};
 
 use crate::{base::spelling, kafka::KeyId};
 
+/// The endings of keys that give the unit of their value.
+pub(super) const UNITS: [&str; 3] = [".bytes", ".ms", ".seconds"];
+
 /// Returns the candidate that is closest to `text`, ignoring case. At most two edits are allowed, and fewer
 /// if `text` is short. The first candidate wins a tie.
 pub(super) fn closest_word<'a>(candidates: impl Iterator<Item = &'a str>, text: &str) -> Option<&'a str> {
@@ -39,7 +42,8 @@ pub(super) fn closest_key(name: &str, is_candidate: impl Fn(KeyId) -> bool) -> O
 }
 
 /// Returns the only long key that `name` spells up to its last word, with at most one typo. Five words identify a key,
-/// so `max.in.flight.requests.per.session` is no plugin's own name.
+/// so `max.in.flight.requests.per.session` is no plugin's own name. A key that ends in a unit is never meant, because
+/// another last word gives the value another meaning.
 fn key_with_other_last_word(name: &str) -> Option<KeyId> {
     const MIN_SHARED_WORDS: usize = 5;
 
@@ -51,7 +55,7 @@ fn key_with_other_last_word(name: &str) -> Option<KeyId> {
         })
     });
     let key = keys.next()?;
-    keys.next().is_none().then_some(key)
+    (keys.next().is_none() && !UNITS.iter().any(|unit| key.name().ends_with(unit))).then_some(key)
 }
 
 /// Returns the keys that differ from `name` in at most one word; see [`has_similar_words`].
@@ -202,6 +206,8 @@ mod tests {
             "maximum.records",
             "max.in.flight.messages.per.session",
             "sasl.login.callback.handler.options",
+            "sasl.login.retry.backoff.max.attempts",
+            "socket.connection.setup.timeout.max.seconds",
             "sasl.oauthbearer.client.credentials.client.tenant",
         ] {
             assert_eq!(closest_key(name, |_| true), None, "{name}");

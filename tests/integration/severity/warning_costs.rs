@@ -267,9 +267,11 @@ fn an_ignored_line_that_asks_for_the_default_is_an_info() {
 
 #[test]
 fn a_long_key_with_a_wrong_last_word_is_a_typo() {
-    for (name, expected) in
-        [("max.in.flights.requests.per.session", "warning+fix"), ("sasl.login.callback.handler.options", "")]
-    {
+    for (name, expected) in [
+        ("max.in.flights.requests.per.session", "warning+fix"),
+        ("sasl.login.callback.handler.options", ""),
+        ("socket.connection.setup.timeout.max.seconds", ""),
+    ] {
         let text = format!("bootstrap.servers=k:9092\nenable.idempotence=false\n{name}=1\n");
         let project = Project::repository(&[("ackward.toml", CLIENT), ("producer.properties", &text)]);
         assert_eq!(grade(&project, ".", "misspelt-key"), expected, "{name}");
