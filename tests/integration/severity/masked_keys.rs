@@ -47,3 +47,19 @@ fn a_declared_file_that_fails_to_override_an_earlier_one_is_reported() {
         }
     }
 }
+
+#[test]
+fn a_failed_override_in_a_module_is_reported_once() {
+    let base = "spring.kafka.consumer.group-id=loans\nspring.kafka.producer.properties.linger.ms=5\n";
+    for (file, production) in [
+        ("properties", "spring.kafka.producer.linger.ms=50\n"),
+        ("yml", "spring:\n  kafka:\n    producer:\n      linger-ms: 50\n"),
+    ] {
+        let project = crate::guarantees::spring_service("3.5.6", base, "");
+        project.write(&format!("src/main/resources/application-prod.{file}"), production);
+
+        let report = project.json("check --select key-unknown-to-spring");
+        let [finding] = &report["findings"].as_array().unwrap()[..] else { panic!("{report:#}") };
+        assert!(!finding["message"].as_str().unwrap().contains(';'), "{finding:#}");
+    }
+}

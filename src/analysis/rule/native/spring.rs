@@ -8,7 +8,7 @@ use crate::{
         nearest,
         steps::is_manual_ack_mode,
     },
-    base::version::VersionSet,
+    base::{rule_id, version::VersionSet},
     input::{
         client::{Client, ClientEntry, Correction},
         document::{Host, Syntax},
@@ -47,10 +47,19 @@ fn check_property(cx: &mut FileContext<'_>, entry: ClientEntry<'_>) {
     } else if let Some(name) = spring::kafka_property_name(entry.key) {
         if name == "listener.ack-mode" {
             check_manual_ack(cx, entry);
-        } else if !spring::is_known(&name) {
+        } else if !spring::is_known(&name) && !is_reported_by_reader(entry) {
             check_unknown_name(cx, entry, &name);
         }
     }
+}
+
+/// Whether the reader of the application has already found that Spring does not read an entry.
+fn is_reported_by_reader(entry: ClientEntry<'_>) -> bool {
+    let mut problems = entry.client().layered().into_iter().flat_map(|layered| &layered.problems);
+    problems.any(|problem| {
+        problem.rule == rule_id::KEY_UNKNOWN_TO_SPRING
+            && problem.keys.iter().any(|key| key == entry.raw_key())
+    })
 }
 
 /// Returns the intended property for a name such as `spring.kafka.properties.producer.acks`. Only Kafka
