@@ -7,13 +7,13 @@ use crate::{
         finding::Finding,
         rule::{DowngradeReason, KeyInModule},
     },
-    base::source::{FileSpan, Source},
+    base::source::{FileSpan, Source, file_name},
     engine::load::loaded::LoadedFile,
     input::{
         assembly::Files,
         client::{Client, LayeredClient},
         frameworks::config_source::is_application_file,
-        layout::{STDIN, is_source_code, module_of, modules_sharing_settings},
+        layout::{STDIN, is_jvm_code, is_source_code, module_of, modules_sharing_settings},
         ownership::{ProjectSearch, search_module},
         search::{
             access::KeyConstant,
@@ -117,9 +117,7 @@ pub(crate) fn downgrade_if_code_is_absent(finding: &mut Finding, client: &Client
     let Some(directory) = path.parent().filter(|directory| module_of(directory, files).is_none()) else {
         return;
     };
-    let is_code =
-        |path: &PathBuf| path.extension().is_some_and(|end| end == "java" || end == "kt" || end == "scala");
-    if !ProjectSearch::around(directory, files).paths.iter().any(is_code) {
+    if !ProjectSearch::around(directory, files).paths.iter().any(|path| is_jvm_code(file_name(path))) {
         finding.downgrade(DowngradeReason::AddressOfAbsentCode);
     }
 }

@@ -124,10 +124,15 @@ pub(crate) fn is_source_code(name: &str) -> bool {
     FileType::of(name) == FileType::SourceCode
 }
 
-/// Whether the file is in a programming language that cannot use the Java client.
+/// Whether the file is in a programming language of the JVM.
+pub(crate) fn is_jvm_code(name: &str) -> bool {
+    const JVM: [&str; 7] = ["clj", "groovy", "java", "kt", "kts", "sc", "scala"];
+    JVM.contains(&extension(&name.to_ascii_lowercase()).0)
+}
+
+/// Whether the file is in a programming language that cannot use the Java client. SQL can, through Flink.
 pub(crate) fn is_non_jvm_code(name: &str) -> bool {
-    const JVM: [&str; 8] = ["clj", "groovy", "java", "kt", "kts", "sc", "scala", "sql"];
-    is_source_code(name) && !JVM.contains(&extension(&name.to_ascii_lowercase()).0)
+    is_source_code(name) && !is_jvm_code(name) && extension(&name.to_ascii_lowercase()).0 != "sql"
 }
 
 /// Whether the name, without template suffixes, belongs to a syntax with its own reader.

@@ -52,7 +52,7 @@ pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself, 
 pub(crate) use dependency::{Dependency, is_well_known_group};
 pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, has_extension, has_format_extension,
-    is_candidate, is_form, is_non_jvm_code, is_properties, is_source_code, stage_suffix,
+    is_candidate, is_form, is_jvm_code, is_non_jvm_code, is_properties, is_source_code, stage_suffix,
 };
 pub(crate) use gradle_dependencies::GradleProject;
 pub(crate) use gradle_script::{GradleScript, project_path};

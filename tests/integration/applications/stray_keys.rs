@@ -123,7 +123,9 @@ fn the_only_address_is_left_to_code_that_is_not_in_the_project() {
 
     for (path, text, other, severity) in [
         (deployed, dotted, "notes.txt", "info"),
+        (deployed, dotted, "loans/schema.sql", "info"),
         (deployed, dotted, "loans/Loans.java", "warning"),
+        (deployed, dotted, "loans/Loans.groovy", "warning"),
         (deployed, dotted, "deploy/loans/build.gradle", "warning"),
         ("application.properties", dotted, "notes.txt", "warning"),
         (deployed, &dotted.replace("bootstrap.", "boostrap-"), "notes.txt", "warning"),
