@@ -29,8 +29,9 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
     let is_code = FileType::of(file_name) == FileType::SourceCode;
     let is_python = file_name.rsplit('.').next() == Some("py");
     let mut text = bytes.to_vec();
+    // Spaces in place of a byte order mark would indent the first line.
     if let Some(mark) = text.get_mut(..3).filter(|start| *start == "\u{feff}".as_bytes()) {
-        mark.fill(b' ');
+        mark.fill(b'\n');
     }
 
     let mut at = 0;

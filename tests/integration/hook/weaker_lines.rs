@@ -315,3 +315,11 @@ fn a_login_is_not_removed_from_a_file_that_no_client_loaded() {
     let client = "bootstrap.servers=k:9092\nacks=all\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n";
     assert_eq!(messages(&old, &[("producer.properties", client), ("start.sh", "exec app\n")]), [""; 0]);
 }
+
+#[test]
+fn a_byte_order_mark_does_not_hide_a_weaker_line() {
+    for mark in ["", "\u{feff}"] {
+        let [before, after] = ["all", "1"].map(|acks| format!("{mark}producer:\n  acks: {acks}\n"));
+        assert_eq!(edit("env/prod.yaml", &before, &after), "guarantee-lost prod.yaml:2", "{mark:?}");
+    }
+}
