@@ -4,9 +4,6 @@ use std::{collections::HashMap, sync::LazyLock};
 
 use crate::{base::spelling, kafka::KeyId};
 
-/// The endings of keys that give the unit of their value.
-pub(super) const UNITS: [&str; 3] = [".bytes", ".ms", ".seconds"];
-
 /// Returns the candidate that is closest to `text`, ignoring case. At most two edits are allowed, and fewer
 /// if `text` is short. The first candidate wins a tie.
 pub(super) fn closest_word<'a>(candidates: impl Iterator<Item = &'a str>, text: &str) -> Option<&'a str> {
@@ -41,21 +38,14 @@ pub(super) fn closest_key(name: &str, is_candidate: impl Fn(KeyId) -> bool) -> O
         .or_else(|| key_with_other_last_word(name).filter(|key| is_candidate(*key)))
 }
 
-/// Returns the only long key that `name` spells up to its last word, with at most one typo. Five words identify a key,
-/// so `max.in.flight.requests.per.session` is no plugin's own name. A key that ends in a unit is never meant, because
-/// another last word gives the value another meaning.
+/// Returns the key that `name` spells up to a last word after `per`, with at most one typo, such as
+/// `max.in.flight.requests.per.session`. Any other last word says what the value is, so a new name would change its meaning.
 fn key_with_other_last_word(name: &str) -> Option<KeyId> {
-    const MIN_SHARED_WORDS: usize = 5;
-
-    let (start, _) = name.rsplit_once('.')?;
-    let mut keys = KeyId::all().filter(|key| {
-        key.name().rsplit_once('.').is_some_and(|(intended, _)| {
-            spelling::distance_within(start, intended, 1).is_some()
-                && intended.split('.').count() >= MIN_SHARED_WORDS
-        })
-    });
-    let key = keys.next()?;
-    (keys.next().is_none() && !UNITS.iter().any(|unit| key.name().ends_with(unit))).then_some(key)
+    let (start, _) = name.rsplit_once(".per.").filter(|(_, last)| !last.contains('.'))?;
+    KeyId::all().find(|key| {
+        let intended = key.name().rsplit_once(".per.");
+        intended.is_some_and(|(intended, _)| spelling::distance_within(start, intended, 1).is_some())
+    })
 }
 
 /// Returns the keys that differ from `name` in at most one word; see [`has_similar_words`].
@@ -206,6 +196,8 @@ mod tests {
             "maximum.records",
             "max.in.flight.messages.per.session",
             "sasl.login.callback.handler.options",
+            "max.in.flight.requests.per.connection.override",
+            "sasl.kerberos.ticket.renew.window.seconds",
             "sasl.login.retry.backoff.max.attempts",
             "socket.connection.setup.timeout.max.seconds",
             "sasl.oauthbearer.client.credentials.client.tenant",

@@ -67,7 +67,7 @@ pub(super) fn closest_by_slip(
 }
 
 fn lacks_unit(name: &str, key: &str) -> bool {
-    key.strip_prefix(name).is_some_and(|ending| nearest::UNITS.contains(&ending))
+    matches!(key.strip_prefix(name), Some(".ms" | ".bytes" | ".seconds"))
 }
 
 /// Converts a name such as `bootstrap_servers`, `BOOTSTRAP-SERVERS` or `bootstrapServers` to Kafka's style.
