@@ -3,7 +3,7 @@
 use std::collections::{HashMap, hash_map::Entry};
 
 use super::{
-    client_check::check_client,
+    client_check::{check_client, find_unread_settings},
     definition::PolicyFlag,
     facts::BrokerFacts,
     group::check_application,
@@ -50,7 +50,9 @@ pub(crate) fn check_each_client(target: &FileTarget<'_>, options: &Options) -> V
             findings.push(finding);
         }
     }
-    policy::drop_if_read_on_other_branch(&mut findings, file.parts());
+    policy::drop_if_read_on_other_branch(&mut findings, file.parts(), |part| {
+        target.clients().nth(part).map_or_default(|branch| find_unread_settings(&branch, options))
+    });
 
     // Compare the clients of each application.
     for members in group_by_application(target, options) {

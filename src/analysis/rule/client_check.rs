@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::{
     client_context::{ClientContext, ClientState},
     collector::Collector,
-    definition::{PolicyFlag, Rule, RuleSet},
+    definition::{PolicyFlag, Predicate, Rule, RuleSet, rules},
     evaluate::evaluate,
     family_checks,
     file_context::FileContext,
@@ -108,36 +108,52 @@ fn classification_in_branch(subject: ClassifiedClient<'_>, entry: ClientEntry<'_
 /// library.
 fn run_rules(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
     let Some(input) = RuleInput::of(target, options) else { return Vec::new() };
+    let mut findings = policy::apply(collect_findings(&input, target.releases, options), &input, options);
+    if input.client.is_part() {
+        for key in findings.iter_mut().flat_map(|finding| &mut finding.keys) {
+            replace_with_raw_key(key, input.client);
+        }
+    }
+    findings
+}
+
+/// Returns what the rules about unread settings find in a client, even if the user or the policy would hide it.
+pub(super) fn find_unread_settings(target: &ClientTarget<'_>, options: &Options) -> Vec<Finding> {
+    let target = target.with_declared_releases(options);
+    let Some(input) = RuleInput::of(&target, options) else { return Vec::new() };
+    let may_apply = |rule: &&Rule| matches!(rule.predicate, Predicate::Unread(keys) if keys.iter().any(|key| input.sets_key(*key)));
+
+    // Each rule runs alone, because some yield to others. Some apply only to a complete configuration.
+    let run_alone = |rule| {
+        let options = Options { rules: RuleSet::from_iter([rule]), complete: true, ..options.clone() };
+        collect_findings(&input, target.releases, &options)
+    };
+    rules().iter().filter(may_apply).flat_map(run_alone).collect()
+}
+
+fn collect_findings(input: &RuleInput<'_>, releases: VersionSet, options: &Options) -> Vec<Finding> {
     let client = input.client;
-    let releases = target.releases;
     if input.role.client().is_none() && !options.complete && is_blank(client) {
         return Vec::new();
     }
 
     let mut collector = Collector::default();
-    let check = &mut FileContext { file: &input, releases, options, findings: &mut collector };
+    let check = &mut FileContext { file: input, releases, options, findings: &mut collector };
     if is_java(releases) {
-        native::run_file_rules(&input, releases, options, check.findings);
+        native::run_file_rules(input, releases, options, check.findings);
         // In a UTF-16 file, no key can be read. The encoding explains every missing key, so skip these checks.
         if !client.is_utf16() {
-            check_inner_clients(&input, releases, options, check.findings);
+            check_inner_clients(input, releases, options, check.findings);
             check.releases = input.java_client_releases(releases);
             run_client_rules(check);
-            pairs::check_shared_file(&input, options, check.releases, check.findings);
+            pairs::check_shared_file(input, options, check.releases, check.findings);
         }
     } else {
         run_client_rules(check);
         family_checks::check_duplicates(check);
         native::problems::report(check);
     }
-
-    let mut findings = policy::apply(collector.finish(client), &input, options);
-    if client.is_part() {
-        for key in findings.iter_mut().flat_map(|finding| &mut finding.keys) {
-            replace_with_raw_key(key, client);
-        }
-    }
-    findings
+    collector.finish(client)
 }
 
 /// Whether every value is empty, as in a template.
@@ -226,10 +242,7 @@ mod tests {
         rule::CheckTarget,
     };
     use crate::{
-        analysis::rule::{BrokerFacts, rules},
-        base::source::Source,
-        input::reader::read,
-        model::classify::classify_as,
+        analysis::rule::BrokerFacts, base::source::Source, input::reader::read, model::classify::classify_as,
     };
 
     #[test]

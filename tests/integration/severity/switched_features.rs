@@ -5,15 +5,18 @@ use crate::project::{Project, failing};
 const LOGIN: &str = r#"p.put("sasl.mechanism", "PLAIN"); p.put("sasl.jaas.config",
     "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"a\" password=\"b\";");"#;
 
-/// Returns the rules that fail a program which creates a producer after `statements`.
-fn failing_rules(statements: &str) -> String {
+/// Returns a program which creates a producer after `statements`.
+fn program(statements: &str) -> Project {
     let code = format!(
         "import java.util.Properties;\nimport org.apache.kafka.clients.producer.KafkaProducer;\n\
          class Main {{ public static void main(String[] args) {{\nProperties p = new Properties();\n\
          p.put(\"bootstrap.servers\", args[0]);\n{statements}\nnew KafkaProducer<>(p, new Codec(), new Codec()); }} }}"
     );
-    let project = Project::repository(&[("pom.xml", "<project/>"), ("src/main/java/Main.java", &code)]);
-    failing(&project, "check --client 3.9.1").join(" ")
+    Project::repository(&[("pom.xml", "<project/>"), ("src/main/java/Main.java", &code)])
+}
+
+fn failing_rules(statements: &str) -> String {
+    failing(&program(statements), "check --client 3.9.1").join(" ")
 }
 
 #[test]
@@ -26,6 +29,7 @@ fn a_login_is_ignored_only_if_no_branch_uses_it() {
         (format!("{LOGIN} {when} {sasl}"), None),
         (format!("{LOGIN} {when} {sasl} else {plain}"), None),
         (format!("{LOGIN} {when} {tls} else {plain}"), Some("sasl-settings-unread")),
+        (format!("{LOGIN} {when} {tls} else {sasl}"), Some("sasl-settings-unread")),
         (format!("{LOGIN} {when} {tls}"), Some("security-protocol-missing")),
         (format!(r#"{LOGIN} {when} p.put("linger.ms", "9");"#), Some("security-protocol-missing")),
         (format!("{when} {{ {sasl} {LOGIN} }} else {{ {LOGIN} }}"), Some("security-protocol-missing")),
@@ -56,6 +60,24 @@ fn an_unrelated_condition_does_not_hide_an_ignored_login() {
     ] {
         let found = failing_rules(&format!("{LOGIN} {statements} {unrelated}"));
         assert!(rule.map_or(found.is_empty(), |rule| found.contains(rule)), "{statements}: {found}");
+    }
+}
+
+#[test]
+fn a_branch_whose_finding_is_hidden_does_not_read_the_setting() {
+    let protocol = r#"if (args.length > 1) p.put("security.protocol", "SASL_PLAINTEXT");"#;
+    let optional_login = r#"if (args[2] != null) p.put("sasl.jaas.config", args[2]);"#;
+
+    for (key, login, flags, rule) in [
+        ("ssl.truststore.location", optional_login, "", "tls-settings-unread"),
+        ("ssl.truststore.location", "", "--select tls-settings-unread", "tls-settings-unread"),
+        ("ssl.truststore.type", "", "", "tls-settings-unread"),
+        ("sasl.kerberos.service.name", LOGIN, "", "kerberos-settings-unread"),
+    ] {
+        let project = program(&format!(r#"p.put("{key}", "a"); {protocol} {login}"#));
+        let report = project.json(&format!("check --client 3.9.1 {flags}"));
+        let mut findings = report["findings"].as_array().unwrap().iter();
+        assert!(findings.any(|finding| finding["rule"] == rule), "{key} {flags}: {report:#}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Drops a finding about ignored settings if the code that creates the client reads them on another branch.
 
-use std::collections::HashSet;
+use std::cell::OnceCell;
 
 use super::{
     action::retain_findings,
@@ -11,36 +11,45 @@ use crate::{
         finding::Finding,
         rule::definition::{Predicate, rule},
     },
-    base::source::FileSpan,
+    base::rule_id,
     input::client::{Client, ClientEntry},
-    kafka::KeyId,
+    kafka::key,
 };
 
 /// Drops the findings whose settings are only unused while a condition in code switches their feature off. An example is
 /// a login that is always set, beside a protocol that is set only if a variable asks for it. `parts` are the clients of
-/// the findings' file.
-pub(in crate::analysis::rule) fn drop_if_read_on_other_branch(findings: &mut Vec<Finding>, parts: &[Client]) {
-    let ignored_by_part: HashSet<(usize, FileSpan)> = findings
-        .iter()
-        .flat_map(|finding| {
-            let part = finding.client.part;
-            ignored_entries(finding, &parts[part]).map(move |entry| (part, entry.location()))
-        })
-        .collect();
+/// the findings' file, and `find_unread` returns the findings about the unread settings of one, before any policy.
+pub(in crate::analysis::rule) fn drop_if_read_on_other_branch(
+    findings: &mut Vec<Finding>,
+    parts: &[Client],
+    find_unread: impl Fn(usize) -> Vec<Finding>,
+) {
+    let unread_by_part = vec![OnceCell::new(); parts.len()];
+    let ignores = |part: usize, entry: ClientEntry<'_>| {
+        let unread = unread_by_part[part].get_or_init(|| find_unread(part));
+        let mut ignored = unread.iter().flat_map(|finding| ignored_entries(finding, &parts[part]));
+        ignored.any(|other| other.location() == entry.location())
+    };
 
     retain_findings(findings, |finding| {
         let client = &parts[finding.client.part];
         let is_read = |entry: ClientEntry<'_>| {
             parts.iter().enumerate().any(|(part, other)| {
                 are_branches_of_one_call(client, other)
-                    && may_switch_differently(finding, client, other)
                     && other.last(entry.key).is_some_and(|same| same.location() == entry.location())
-                    && !ignored_by_part.contains(&(part, entry.location()))
+                    && ((may_load_switch(finding, other) && !may_load_switch(finding, client))
+                        || (has_other_switch(finding, client, other) && !ignores(part, entry)))
             })
         };
         let mut ignored = ignored_entries(finding, client).peekable();
-        ignored.peek().is_none() || !ignored.all(is_read)
+        ignored.peek().is_none() || chooses_tls_without_login(finding, client) || !ignored.all(is_read)
     });
+}
+
+/// Whether a branch that ignores its login is still meant to be secure. Its `SSL` is then a common slip for `SASL_SSL`.
+fn chooses_tls_without_login(finding: &Finding, client: &Client) -> bool {
+    finding.rule == rule_id::SASL_SETTINGS_UNREAD
+        && client.last(key::SECURITY_PROTOCOL.name()).is_some_and(|entry| entry.equals_ignore_case("SSL"))
 }
 
 /// Returns the settings that a finding calls unused because of another setting's value.
@@ -50,16 +59,20 @@ fn ignored_entries<'a>(finding: &'a Finding, client: &'a Client) -> impl Iterato
     involved.filter(|entry| tested_keys(finding).all(|switch| switch.name() != entry.key))
 }
 
-/// Whether `other` may give another value to a setting that the finding's rule tests. The lack of a finding does not show
-/// that, because a branch also has none if it leaves one of the settings undecided.
-fn may_switch_differently(finding: &Finding, client: &Client, other: &Client) -> bool {
-    tested_keys(finding).map(KeyId::name).any(|switch| {
-        let [ours, theirs] = [client, other].map(|branch| {
-            let is_open = branch.layered().is_some_and(|layered| layered.may_override(switch));
-            (branch.last(switch).map(|entry| entry.marked_value()), is_open)
-        });
-        let setting = other.last(switch).and_then(|entry| entry.setting());
-        ours != theirs && setting.is_none_or(|setting| !setting.is_undecided)
+/// Whether a source that was not read may give `branch` a setting that the finding's rule tests.
+fn may_load_switch(finding: &Finding, branch: &Client) -> bool {
+    branch
+        .layered()
+        .is_some_and(|layered| tested_keys(finding).any(|switch| layered.may_override(switch.name())))
+}
+
+/// Whether `other` has another value for a setting that the finding's rule tests. A value that `other` leaves undecided does
+/// not count, because each of its alternatives has a branch of its own.
+fn has_other_switch(finding: &Finding, client: &Client, other: &Client) -> bool {
+    tested_keys(finding).any(|switch| {
+        let [ours, theirs] = [client, other].map(|branch| branch.last(switch.name()));
+        ours.map(|entry| entry.marked_value()) != theirs.map(|entry| entry.marked_value())
+            && theirs.and_then(|entry| entry.setting()).is_none_or(|setting| !setting.is_undecided)
     })
 }
 
