@@ -25,7 +25,7 @@ pub(in crate::analysis::rule) fn drop_if_read_on_other_branch(
     find_unread: impl Fn(usize) -> Vec<Finding>,
 ) {
     let unread_by_part = vec![OnceCell::new(); parts.len()];
-    let ignores = |part: usize, entry: ClientEntry<'_>| {
+    let is_unread_on = |part: usize, entry: ClientEntry<'_>| {
         let unread = unread_by_part[part].get_or_init(|| find_unread(part));
         let mut ignored = unread.iter().flat_map(|finding| ignored_entries(finding, &parts[part]));
         ignored.any(|other| other.location() == entry.location())
@@ -38,7 +38,7 @@ pub(in crate::analysis::rule) fn drop_if_read_on_other_branch(
                 are_branches_of_one_call(client, other)
                     && other.last(entry.key).is_some_and(|same| same.location() == entry.location())
                     && ((may_load_switch(finding, other) && !may_load_switch(finding, client))
-                        || (has_other_switch(finding, client, other) && !ignores(part, entry)))
+                        || (has_other_switch(finding, client, other) && !is_unread_on(part, entry)))
             })
         };
         let mut ignored = ignored_entries(finding, client).peekable();
